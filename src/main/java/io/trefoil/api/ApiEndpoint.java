@@ -8,6 +8,7 @@ import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
+import io.trefoil.api.kv.TransactionResource;
 import io.trefoil.api.watch.WatchRoute;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
@@ -20,6 +21,7 @@ import java.util.Optional;
 enum ApiEndpoint {
   KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE"),
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
+  TRANSACTION(TransactionResource.ROOT, "POST", Need.of(Role.READER)),
   WATCH(WatchRoute.PATH, "GET, HEAD"),
   CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),

@@ -107,7 +107,7 @@ public final class ProgramCall {
             outcome ->
                 outcome instanceof Outcome.Refused
                     ? Uni.createFrom().item(List.<Reply>of())
-                    : replies.apply(Session.definite(outcome, writes)));
+                    : replies.apply(OutcomeProblems.definite(outcome, writes)));
   }
 
   private Uni<List<Reply>> read(Outcome.Found found, Condition condition, boolean mayLeaveSome) {

@@ -246,7 +246,7 @@ public final class Session {
   public Uni<Outcome> execute(Operation operation) {
     return keys()
         .execute(caller(), request(operation))
-        .map(outcome -> definite(outcome, !(operation instanceof Operation.Get)));
+        .map(outcome -> OutcomeProblems.definite(outcome, !(operation instanceof Operation.Get)));
   }
 
   /// Does work that is too long for an event loop; see [io.trefoil.service.Computations#run].
@@ -257,21 +257,5 @@ public final class Session {
   /// An operation with the timeout of this port.
   public Request request(Operation operation) {
     return new Request(operation, Request.Ack.QUORUM, 0, settings().resp().timeout().toMillis());
-  }
-
-  /// The same outcome.
-  ///
-  /// @throws ProblemException if it is invalid, not done, or unknown
-  public static Outcome definite(Outcome outcome, boolean writes) {
-    if (outcome instanceof Outcome.NotDone(var reason)) {
-      throw OutcomeProblems.notDone(reason);
-    }
-    if (outcome instanceof Outcome.Unknown(var reason)) {
-      throw writes ? OutcomeProblems.unknown(reason) : OutcomeProblems.readFailed(reason);
-    }
-    if (outcome instanceof Outcome.Invalid(var cause)) {
-      throw OutcomeProblems.invalid(cause);
-    }
-    return outcome;
   }
 }

@@ -336,6 +336,7 @@ public final class KeyCursor implements AutoCloseable {
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.Inspected _,
+          Outcome.Transacted _,
           Outcome.Listed _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };

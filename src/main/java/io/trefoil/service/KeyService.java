@@ -9,6 +9,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
@@ -153,6 +154,16 @@ public class KeyService {
     return admit(caller, request, 1, longestMillis <= idempotencyTime.toMillis());
   }
 
+  /// Executes a transaction, if the caller has the right for each of its operations. Each operation
+  /// counts against the caller's rate.
+  ///
+  /// @param request its operation is an [OperationList]
+  public Uni<Outcome> transact(Caller caller, Request request) {
+    var transaction = (OperationList) request.operation();
+    transaction.operations().forEach(each -> caller.require(needOf(each)));
+    return admit(caller, request, transaction.size(), false);
+  }
+
   /// Executes one operation that carries several Redis commands. Each command counts against the
   /// caller's rate. Redis clients cannot name a timeout, so a slow node may take four times as
   /// long.
@@ -203,7 +214,7 @@ public class KeyService {
             outcome -> {
               countRefusal(caller, outcome);
               if (isRead(request)) {
-                memory.admitAnswer(caller.client(), outcome.foundBytes());
+                memory.admitAnswer(caller.client(), outcome.foundBytes() + outcome.replyBytes());
               }
             });
   }
@@ -463,6 +474,10 @@ public class KeyService {
   }
 
   private static boolean isRead(Request request) {
-    return request.operation() instanceof Operation.Get;
+    return switch (request.operation()) {
+      case Operation.Get _, Operation.Check _ -> true;
+      case Operation.Transaction transaction -> !transaction.mayWrite();
+      case Operation.Change _, Operation.Inspect _ -> false;
+    };
   }
 }

@@ -66,6 +66,7 @@ public record Report(
       return switch (outcome) {
         case Outcome.Found _,
             Outcome.Inspected _,
+            Outcome.Transacted _,
             Outcome.Listed _,
             Outcome.Done _,
             Outcome.Refused _,

@@ -11,6 +11,7 @@ import io.trefoil.simulation.workload.GrowingSet;
 import io.trefoil.simulation.workload.Locks;
 import io.trefoil.simulation.workload.Overload;
 import io.trefoil.simulation.workload.RegisterMix;
+import io.trefoil.simulation.workload.Transactions;
 import io.trefoil.simulation.workload.Workload;
 import io.trefoil.simulation.world.RandomStreams;
 import io.trefoil.simulation.world.WorldSettings;
@@ -88,6 +89,10 @@ public enum Scenario {
   LOCKS(FaultMix.FREEZES, _ -> new Locks(5, 8)),
   /// The same, while splits last so long that partitions go on with a survivor.
   SPLIT_LOCKS(FaultMix.LONG_SPLITS, _ -> new Locks(5, 8)),
+  /// Clients run transactions, and use their keys in all other ways too, with all faults that leave
+  /// the map as it is.
+  TRANSACTIONS(FaultMix.EVERYTHING, Scenario::transactions),
+
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
   /// disks lose parts of their content, forgers send false messages, and some nodes are of the next
   /// release: every fault there is. Keys have three or five replicas, and the operator changes
@@ -175,7 +180,8 @@ public enum Scenario {
         || this == LONG_WATCHES
         || this == WATCHES_UNDER_FIRE
         || this == REUNIONS
-        || this == MAYHEM;
+        || this == MAYHEM
+        || this == TRANSACTIONS;
   }
 
   /// The settings of its world.
@@ -231,9 +237,14 @@ public enum Scenario {
   }
 
   private static Workload allKinds(RandomGenerator random) {
-    return new BusyKeys(
-        longRegisters(random, SOME_RETRIED, SOME, SOME),
-        random.nextInt(SMALL_CROWD / 2, SMALL_CROWD + 1));
+    RegisterMix mix = longRegisters(random, SOME_RETRIED, SOME, SOME);
+    return new Transactions(
+        mix, new BusyKeys(mix, random.nextInt(SMALL_CROWD / 2, SMALL_CROWD + 1)));
+  }
+
+  private static Workload transactions(RandomGenerator random) {
+    RegisterMix mix = longRegisters(random, SOME_RETRIED, HALF, HALF);
+    return new Transactions(mix, mix);
   }
 
   private static Workload busyKeys(RandomGenerator random, int largestCrowd) {

@@ -323,10 +323,12 @@ public final class Simulation {
 
   /// The store itself writes other versions, so their histories have no beginning.
   private void checkHistories() {
-    history.byKey().entrySet().stream()
-        .filter(key -> !OtherVersion.isPlace(key.getKey()))
-        .filter(key -> !forcedPartitions.contains(key.getKey()))
-        .map(key -> Linearizability.violation(key.getKey(), key.getValue(), clockErrors.millis()))
+    history.byGroup().entrySet().stream()
+        .filter(group -> group.getKey().stream().noneMatch(OtherVersion::isPlace))
+        .filter(group -> group.getKey().stream().noneMatch(forcedPartitions::contains))
+        .map(
+            group ->
+                Linearizability.violation(group.getKey(), group.getValue(), clockErrors.millis()))
         .flatMap(Optional::stream)
         .findFirst()
         .ifPresent(message -> world.violated("every history is linearizable", message));

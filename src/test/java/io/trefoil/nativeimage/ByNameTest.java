@@ -47,7 +47,7 @@ class ByNameTest {
           // Bytes.
           "api.http.SharedBody.response -> Response.ok",
           "api.http.ProblemAnswers.of -> ResponseBuilder.entity",
-          "api.kv.BatchResource.response -> Response.ok",
+          "api.kv.BatchFormat.response -> Response.ok",
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.

@@ -21,6 +21,7 @@ import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.view.ClusterView;
@@ -357,6 +358,8 @@ public class FakeFacade extends NodeFacade {
   private Outcome apply(Request request) {
     Optional<Record> current = Optional.ofNullable(records.get(request.operation().key()));
     return switch (request.operation()) {
+      case Operation.Check _, Operation.Transaction _, TransactionStep _ ->
+          throw new UnsupportedOperationException("tests of transactions need a real node");
       case Get _ -> new Found(current, MILLIS);
       case Operation.Call call when call.condition().holdsFor(current, MILLIS) ->
           store(

@@ -136,7 +136,7 @@ class ScenariosUnderLoadTest {
     splitForAMinute(cluster);
     cluster.history.byKey().entrySet().stream()
         .filter(key -> !forcedPartitions.contains(key.getKey()))
-        .flatMap(key -> Linearizability.violation(key.getKey(), key.getValue(), 0).stream())
+        .flatMap(key -> Linearizability.violation(Set.of(key.getKey()), key.getValue(), 0).stream())
         .forEach(message -> cluster.world.violated("history", message));
     assertEquals(List.of(), cluster.world.violations(), cluster::toString);
   }

@@ -11,6 +11,7 @@ import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -255,7 +256,11 @@ public final class RandomMessages {
           new RegisterMessage.Read(roundId(), location(), kind(), values.coin(), values.coin());
       case RegisterMessage.Read _ ->
           new RegisterMessage.Reported(
-              roundId(), values.ballotOrZero(), values.maybe(values::record), values.coin());
+              roundId(),
+              values.ballotOrZero(),
+              values.maybe(values::record),
+              values.coin(),
+              values.bits());
       case RegisterMessage.Reported _ ->
           new RegisterMessage.Prepare(roundId(), location(), values.ballot(), values.coin());
       case RegisterMessage.Prepare _ -> promised();
@@ -279,7 +284,11 @@ public final class RandomMessages {
           new RegisterMessage.Delayed(values.bits(), values.below(1 << 20), values.below(2) == 0);
       case RegisterMessage.Delayed _ ->
           new RegisterMessage.Declined(values.bits(), values.millis(0), values.millis(0));
-      case RegisterMessage.Declined _ -> new RegisterMessage.Accepted(roundId());
+      case RegisterMessage.Declined _ ->
+          new RegisterMessage.Inquire(values.transactionId(), values.coin());
+      case RegisterMessage.Inquire _ ->
+          new RegisterMessage.Heartbeat(values.transactionId(), values.coin());
+      case RegisterMessage.Heartbeat _ -> new RegisterMessage.Accepted(roundId());
     };
   }
 
@@ -317,7 +326,8 @@ public final class RandomMessages {
         values.size(1),
         values.millis(0),
         values.some(3, () -> values.change(key)),
-        values.coin());
+        values.coin(),
+        values.oneOf(Lane.values()));
   }
 
   private RegisterMessage.Applied applied() {
@@ -327,7 +337,8 @@ public final class RandomMessages {
         ballot,
         values.size(0),
         values.some(3, () -> values.result(ballot)),
-        values.maybe(values::record));
+        values.maybe(values::record),
+        values.some(1, () -> values.outcome(ballot)));
   }
 
   private OperationKind kind() {

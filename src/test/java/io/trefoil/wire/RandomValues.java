@@ -10,9 +10,13 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.Lane;
+import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
@@ -21,11 +25,13 @@ import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +151,43 @@ public final class RandomValues {
 
   Record record() {
     return new Record(
-        version(), maybe(() -> value(300)), oneOf(0L, count(1)), maybe(this::version));
+        version(),
+        maybe(() -> value(300)),
+        oneOf(0L, count(1)),
+        maybe(this::version),
+        below(4) == 0 ? Optional.of(lock()) : Optional.empty());
+  }
+
+  private Record plainRecord() {
+    return new Record(version(), maybe(() -> value(20)), oneOf(0L, count(1)));
+  }
+
+  TransactionId transactionId() {
+    return new TransactionId(millis(0), node(), bits());
+  }
+
+  private KeyLock lock() {
+    return new KeyLock(
+        transactionId(),
+        version(),
+        maybe(() -> new LockId(key(), version())),
+        some(1, () -> write(key())));
+  }
+
+  private DecidedWrite write(Key key) {
+    return new DecidedWrite(
+        new LockId(key, version()), maybe(this::plainRecord), some(1, () -> outcome(Ballot.ZERO)));
+  }
+
+  private TransactionStep step(Key key) {
+    var lock = new LockId(key, version());
+    return switch (below(4)) {
+      case 0 ->
+          new TransactionStep.Lock(key, transactionId(), maybe(() -> lock), some(2, this::bits));
+      case 1 -> new TransactionStep.Commit(lock, List.of(write(key())));
+      case 2 -> new TransactionStep.Release(write(key));
+      default -> new TransactionStep.Abort(lock);
+    };
   }
 
   /// A time or a duration in milliseconds.
@@ -164,11 +206,16 @@ public final class RandomValues {
   private Receipt receipt(Ballot accepted) {
     List<ChangeResult> results = some(3, () -> result(accepted));
     List<OperationKind> kinds = results.stream().map(_ -> oneOf(OperationKind.values())).toList();
-    return new Receipt(node(), bits(), millis(0), results, kinds);
+    return new Receipt(node(), oneOf(Lane.values()), bits(), millis(0), results, kinds);
   }
 
   StoredOutcome outcome(Ballot near) {
-    return new StoredOutcome(bits() | 1, bits(), millis(1), result(near));
+    ChangeResult result =
+        below(4) == 0
+            ? new ChangeResult.Transacted(
+                List.of(result(near), new ChangeResult.Read(maybe(this::plainRecord))))
+            : result(near);
+    return new StoredOutcome(bits() | 1, bits(), millis(1), result);
   }
 
   /// Its version is often of the term of this ballot, which has a shorter form.
@@ -203,12 +250,13 @@ public final class RandomValues {
 
   Request change(Key key) {
     Operation change =
-        switch (below(5)) {
+        switch (below(7)) {
+          case 5, 6 -> step(key);
           case 0 -> new Operation.Put(key, value(300), condition());
           case 1 -> new Operation.Delete(key, condition());
           case 2 -> new Operation.Expire(key, condition());
           case 3 -> new Operation.Call(key, value(300).bytes(), condition());
-          default -> new Operation.Add(key, bits(), size(0), condition());
+          default -> new Operation.Add(key, bits(), size(0), condition(), bits(), bits());
         };
     return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1), bits() < 0);
   }

@@ -50,14 +50,14 @@ public record RequestOptions(
     return ofWrite(headers, Duration.ZERO);
   }
 
-  /// Reads the headers of a batch. Its operations wait for each other, so they have more time
-  /// unless the client says otherwise.
+  /// Reads the headers of a batch or a transaction. Its operations wait for each other, so they
+  /// have more time unless the client says otherwise.
   ///
   /// @throws ProblemException naming the header that is wrong
   public static RequestOptions ofBatch(MultiMap headers) {
     if (headers.contains(TTL)) {
       throw ProblemException.badRequest(
-          "A batch takes no header " + TTL + "; give each operation the field ttl.");
+          "A batch or transaction takes no header " + TTL + "; give each operation the field ttl.");
     }
     RequestOptions options = of(headers);
     return headers.contains(TIMEOUT)

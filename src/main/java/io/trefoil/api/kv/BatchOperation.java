@@ -23,7 +23,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// One operation of a batch. It has the methods, conditions and answers of a request of its own.
+/// One operation of a batch or a transaction. It has the methods, conditions and answers of a
+/// request of its own.
 ///
 /// @param request what the node is asked
 record BatchOperation(Request request) {
@@ -38,9 +39,19 @@ record BatchOperation(Request request) {
   private static final String EXPIRE = "expire";
   private static final String IDEMPOTENCY_KEY = "idempotencyKey";
   private static final List<String> READ_FIELDS = List.of(METHOD, KEY);
+  private static final List<String> CHECK_FIELDS = List.of(METHOD, KEY, IF_MATCH, IF_NONE_MATCH);
   private static final List<String> DELETE_FIELDS = List.of(METHOD, KEY, IF_MATCH, IDEMPOTENCY_KEY);
   private static final List<String> ADD_FIELDS =
-      List.of(METHOD, KEY, ADD, TTL, IDEMPOTENCY_KEY, IF_MATCH, IF_NONE_MATCH);
+      List.of(
+          METHOD,
+          KEY,
+          ADD,
+          Addition.MIN,
+          Addition.MAX,
+          TTL,
+          IDEMPOTENCY_KEY,
+          IF_MATCH,
+          IF_NONE_MATCH);
   private static final List<String> EXPIRE_FIELDS =
       List.of(METHOD, KEY, EXPIRE, IF_MATCH, IDEMPOTENCY_KEY);
   private static final List<String> POST_FIELDS =
@@ -71,6 +82,10 @@ record BatchOperation(Request request) {
     POST,
     PUT,
     DELETE,
+    /// A GET with a condition, in a transaction.
+    CHECK,
+    /// A DELETE without a condition, in a transaction. It does not fail if the key is absent.
+    DELETE_IF_PRESENT,
     /// A POST with the field add.
     ADD,
     /// A POST with the field expire.
@@ -82,14 +97,39 @@ record BatchOperation(Request request) {
   /// @param options those of the whole batch
   /// @throws ProblemException naming the field that is wrong
   static BatchOperation parse(JsonObject json, RequestOptions options, LimitSettings limits) {
-    JsonBody fields = new JsonBody(json);
+    return parse(methodOf(json), json, options, limits);
+  }
+
+  /// Reads an operation of a transaction, as [#parse] does.
+  static BatchOperation parseInTransaction(
+      JsonObject json, RequestOptions options, LimitSettings limits) {
+    if (json.containsKey(IDEMPOTENCY_KEY)) {
+      throw ProblemException.badRequest(
+          "The field idempotencyKey is not for transactions; send the header Idempotency-Key.");
+    }
     Method method = methodOf(json);
+    if (method == Method.GET && namesCondition(json)) {
+      method = Method.CHECK;
+    } else if (method == Method.DELETE && !namesCondition(json)) {
+      method = Method.DELETE_IF_PRESENT;
+    }
+    return parse(method, json, options, limits);
+  }
+
+  private static boolean namesCondition(JsonObject json) {
+    return json.containsKey(IF_MATCH) || json.containsKey(IF_NONE_MATCH);
+  }
+
+  private static BatchOperation parse(
+      Method method, JsonObject json, RequestOptions options, LimitSettings limits) {
+    JsonBody fields = new JsonBody(json);
     fields.requireKnown(
         switch (method) {
           case GET -> READ_FIELDS;
           case POST -> POST_FIELDS;
           case PUT -> PUT_FIELDS;
-          case DELETE -> DELETE_FIELDS;
+          case CHECK -> CHECK_FIELDS;
+          case DELETE, DELETE_IF_PRESENT -> DELETE_FIELDS;
           case ADD -> ADD_FIELDS;
           case EXPIRE -> EXPIRE_FIELDS;
         });
@@ -99,19 +139,17 @@ record BatchOperation(Request request) {
         switch (method) {
           case GET -> new Operation.Get(key, Consistency.LINEARIZABLE);
           case POST, PUT -> new Operation.Put(key, valueOf(fields, limits), condition);
-          case DELETE -> new Operation.Delete(key, condition);
+          case CHECK -> new Operation.Check(key, condition);
+          case DELETE, DELETE_IF_PRESENT -> new Operation.Delete(key, condition);
           case ADD ->
-              new Operation.Add(
-                  key,
-                  KeyValueRoute.amountOf("The field add", String.valueOf(json.getValue(ADD))),
-                  limits.valueBytes(),
-                  condition);
+              new Addition("field", name -> textOf(json, name))
+                  .parse(key, limits.valueBytes(), condition);
           case EXPIRE -> new Operation.Expire(key, condition);
         };
     long ttlMillis = ttlOf(fields, limits.ttl());
     long idempotency =
         fields.optionalText(IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L);
-    boolean namesCondition = json.containsKey(IF_MATCH) || json.containsKey(IF_NONE_MATCH);
+
     Request request =
         new Request(
             operation,
@@ -119,8 +157,14 @@ record BatchOperation(Request request) {
             idempotency,
             ttlMillis,
             options.timeoutMillis(),
-            namesCondition);
+            namesCondition(json));
     return new BatchOperation(request);
+  }
+
+  private static Optional<String> textOf(JsonObject json, String name) {
+    return json.containsKey(name)
+        ? Optional.of(String.valueOf(json.getValue(name)))
+        : Optional.empty();
   }
 
   private static long ttlOf(JsonBody fields, Duration most) {
@@ -166,9 +210,9 @@ record BatchOperation(Request request) {
           "The field ifNoneMatch can only be *, and not with the field ifMatch.");
     }
     return switch (method) {
-      case GET -> new Condition.Always();
+      case GET, DELETE_IF_PRESENT -> new Condition.Always();
       case POST -> new Condition.Absent();
-      case PUT, ADD ->
+      case PUT, ADD, CHECK ->
           noneMatch.isPresent()
               ? new Condition.Absent()
               : match.map(BatchOperation::matching).orElse(new Condition.Always());
@@ -224,7 +268,13 @@ record BatchOperation(Request request) {
   ///
   /// @throws ProblemException if the operation was not done
   JsonObject answer(Outcome outcome) {
-    if (!(request.operation() instanceof Operation.Get)) {
+    if (request.operation() instanceof Operation.Check
+        && outcome instanceof Outcome.Found(var found, _)) {
+      var json = new JsonObject().put("status", 200);
+      found.ifPresent(record -> json.put("version", record.version().tag()));
+      return json;
+    }
+    if (!(request.operation() instanceof Operation.Get || outcome instanceof Outcome.Found)) {
       return new WriteAnswers(request).json(outcome);
     }
     Record record = ReadAnswers.record(outcome);

@@ -52,7 +52,8 @@ public class KeyValueRoute {
   private static final List<String> READ_PARAMETERS = List.of(KeyEncoding.PARAMETER, CONSISTENCY);
   private static final String ADD = "add";
   private static final String EXPIRE = "expire";
-  private static final List<String> POST_PARAMETERS = List.of(KeyEncoding.PARAMETER, ADD, EXPIRE);
+  private static final List<String> POST_PARAMETERS =
+      List.of(KeyEncoding.PARAMETER, ADD, Addition.MIN, Addition.MAX, EXPIRE);
   private static final List<String> WRITE_PARAMETERS = List.of(KeyEncoding.PARAMETER);
 
   private final KeyService service;
@@ -130,7 +131,10 @@ public class KeyValueRoute {
               + " An addition that creates its key takes the expiry from that header.");
     }
     if (amount.isPresent()) {
-      return withoutBody(context, key, ADD, () -> add(headers, key, amount.get()));
+      return withoutBody(context, key, ADD, () -> add(headers, key, parameters));
+    }
+    if (parameters.word(Addition.MIN).or(() -> parameters.word(Addition.MAX)).isPresent()) {
+      throw ProblemException.badRequest("The query parameters min and max go only with add.");
     }
     if (ttl.isPresent()) {
       return withoutBody(context, key, EXPIRE, () -> expire(headers, key, ttl.get()));
@@ -157,22 +161,11 @@ public class KeyValueRoute {
         });
   }
 
-  private Request add(MultiMap headers, Key key, String text) {
-    long amount = amountOf("The query parameter add", text);
-    var add = new Operation.Add(key, amount, valueBytes, Conditions.ofPut(headers));
+  private Request add(MultiMap headers, Key key, QueryParameters parameters) {
+    var add =
+        new Addition("query parameter", parameters::word)
+            .parse(key, valueBytes, Conditions.ofPut(headers));
     return RequestOptions.ofWrite(headers, mostTtl).request(add);
-  }
-
-  /// Reads what to add.
-  ///
-  /// @param name the parameter or field, for the error text
-  static long amountOf(String name, String text) {
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException _) {
-      throw ProblemException.badRequest(
-          "%s is '%s'; it must be a whole number of 64 bits.".formatted(name, text));
-    }
   }
 
   private Request expire(MultiMap headers, Key key, String ttl) {

@@ -47,6 +47,7 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.Inspected _,
+          Outcome.Transacted _,
           Outcome.Listed _ ->
           throw new IllegalStateException("A read ended as only a write can: " + outcome);
     };

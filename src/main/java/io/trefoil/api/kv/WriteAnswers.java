@@ -85,7 +85,11 @@ record WriteAnswers(Request request) {
       case Outcome.Invalid(var cause) -> throw OutcomeProblems.invalid(cause);
       case Outcome.NotDone(var reason) -> throw OutcomeProblems.notDone(reason);
       case Outcome.Unknown(var reason) -> throw OutcomeProblems.unknown(reason);
-      case Outcome.Found _, Outcome.Unchanged _, Outcome.Inspected _, Outcome.Listed _ ->
+      case Outcome.Found _,
+          Outcome.Unchanged _,
+          Outcome.Inspected _,
+          Outcome.Transacted _,
+          Outcome.Listed _ ->
           throw new IllegalStateException("A write ended as only a read can: " + outcome);
     };
   }

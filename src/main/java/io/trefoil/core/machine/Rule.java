@@ -99,6 +99,42 @@ public enum Rule {
   /// The timestamp of a new version is later than that of the key's last version, and than the
   /// key's horizon. The timestamp is the fencing token, which must rise even if clocks go back.
   RAISE_FENCING_TOKENS,
+
+  /// Reads and changes of a locked key wait. Otherwise they could miss or overwrite the write of a
+  /// committed transaction.
+  WAIT_FOR_LOCKS,
+
+  /// A step of a transaction affects only the lock that it names. Otherwise an aborted transaction
+  /// could commit, or free the lock of another.
+  MATCH_LOCKS,
+
+  /// A primary lock with a decision cannot be aborted. Otherwise a committed transaction would lose
+  /// the writes that are not applied yet.
+  KEEP_DECISIONS,
+
+  /// The primary lock is released only after all other writes are applied, because a missing
+  /// primary lock counts as an abort.
+  RELEASE_PRIMARY_LAST,
+
+  /// If a commit has no answer and the primary lock is gone, the outcome is unknown. Another node
+  /// may have completed the transaction, and a retry would apply it twice.
+  DOUBT_LOST_COMMITS,
+
+  /// A transaction that is still collecting locks gives them up for an older one. Otherwise two
+  /// transactions could wait for each other.
+  WOUND_YOUNGER,
+
+  /// A transaction without locks reads its keys until it finds the same twice in a row.
+  READ_TWICE,
+
+  /// Two reads that find no register agree only if the voters have removed none in between.
+  /// Otherwise they would miss a key that came and went.
+  COMPARE_REMOVALS,
+
+  /// A tombstone with a lock is neither removed nor hidden from listings, because the transaction
+  /// may be creating the key.
+  KEEP_LOCKED_TOMBSTONES,
+
   /// A council member sends its vote on a map only when the vote is on disk.
   PERSIST_COUNCIL_VOTES,
   /// A council member accepts no map under a ballot below its promise.

@@ -9,7 +9,11 @@ public sealed interface ChangeResult {
 
   /// Whether the change was neither refused nor invalid.
   default boolean isSuccess() {
-    return this instanceof Written || this instanceof Kept;
+    return switch (this) {
+      case Written _, Kept _, Read _ -> true;
+      case Refused _, Invalid _ -> false;
+      case Transacted(var results) -> results.stream().allMatch(ChangeResult::isSuccess);
+    };
   }
 
   /// The size of the reply in bytes; 0 if there is none.
@@ -17,6 +21,9 @@ public sealed interface ChangeResult {
     return switch (this) {
       case Written(_, var reply) -> reply.isPresent() ? reply.get().bytes().length : 0;
       case Kept(var reply) -> reply.bytes().length;
+      case Read(var record) -> record.map(Record::valueBytes).orElse(0);
+      case Transacted(var results) ->
+          results.size() * DedupState.RESULT_BYTES + replyBytes(results);
       case Refused _, Invalid _ -> 0;
     };
   }
@@ -39,6 +46,17 @@ public sealed interface ChangeResult {
   /// A program ran and replied, but wrote nothing.
   record Kept(Value reply) implements ChangeResult {}
 
+  /// An operation of a transaction has read its key.
+  ///
+  /// @param record empty if the key had no value
+  record Read(Optional<Record> record) implements ChangeResult {}
+
+  /// The result of a transaction. If any of its operations failed, nothing was written, and only
+  /// the results of the failed operations have a meaning.
+  ///
+  /// @param results one for each operation
+  record Transacted(List<ChangeResult> results) implements ChangeResult {}
+
   /// The change's condition did not hold, so nothing was written.
   ///
   /// @param current the version of the key's value at that moment; empty if it had no value
@@ -53,6 +71,10 @@ public sealed interface ChangeResult {
     NOT_A_NUMBER,
     /// The sum does not fit into a signed 64-bit integer.
     OVERFLOW,
+    /// The sum is below the addition's minimum, or above its maximum.
+    OUT_OF_BOUNDS,
+    /// A transaction reads or writes more than its limits allow.
+    TRANSACTION_TOO_LARGE,
     /// The new value would be over the size limit.
     TOO_LARGE,
     /// The Idempotency-Key was already used for a different change of this key.

@@ -9,7 +9,7 @@ import java.util.List;
 /// *Receipts* recognize a batch that a coordinator sends again. *Idempotency records*
 /// ([StoredOutcome]) recognize a request that a client sends again, possibly to another node.
 ///
-/// @param receipts at most one for each coordinator
+/// @param receipts at most one for each coordinator and lane
 /// @param horizonMillis the *horizon*: receipts that were needed only until this time may have been
 ///   dropped, so a batch that is not after it must not be applied. New versions must also be later,
 ///   because versions up to this time may have been removed
@@ -33,7 +33,7 @@ public record DedupState(
   public static final int MAX_REPLY_BYTES = 3 << 19;
 
   /// The approximate size of a result apart from its reply: on disk or on the wire, and in memory.
-  private static final int RESULT_BYTES = 48;
+  static final int RESULT_BYTES = 48;
 
   private static final int RESULT_MEMORY_BYTES = 200;
 
@@ -47,7 +47,7 @@ public record DedupState(
   /// coordinator.
   public boolean covers(Receipt other) {
     for (Receipt receipt : receipts) {
-      if (receipt.coordinator().equals(other.coordinator())) {
+      if (receipt.isFrom(other.coordinator(), other.lane())) {
         return receipt.batch() >= other.batch();
       }
     }
@@ -76,9 +76,9 @@ public record DedupState(
     return size;
   }
 
-  /// The total size of the replies in the receipts, in bytes.
+  /// The total size of the replies in the receipts and idempotency records, in bytes.
   public int replyBytes() {
-    int bytes = 0;
+    int bytes = StoredOutcome.replyBytes(outcomes);
     for (Receipt receipt : receipts) {
       bytes += ChangeResult.replyBytes(receipt.results());
     }

@@ -19,11 +19,10 @@ public record KeyLock(
   /// How many times a key can be written under one lock.
   public static final int RESERVED_VERSIONS = 1_000;
 
-  /// The version for a write under this lock.
-  ///
-  /// @param write counts the writes, from 1 to [#RESERVED_VERSIONS]
-  public Version reserved(int write) {
-    return new Version(version.ballot().withStep(version.ballot().step() + write));
+  /// The reserved version for the write that replaces a record with the version `replaced`.
+  public Version versionAfter(Version replaced) {
+    Ballot last = version.ballot().max(replaced.ballot());
+    return new Version(last.withStep(last.step() + 1));
   }
 
   /// The lock that decides the transaction, given the key that has this lock.

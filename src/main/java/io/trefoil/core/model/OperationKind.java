@@ -17,7 +17,15 @@ public enum OperationKind {
   /// Reads the registers of all replicas, as the explain command does.
   INSPECT,
   /// The store's own work on a key, such as completing a write that some voter missed.
-  REPAIR;
+  REPAIR,
+  /// A transaction as a whole, or one of its reads.
+  TRANSACTION,
+  /// A transaction locks a key.
+  LOCK,
+  /// A transaction stores its decision.
+  COMMIT,
+  /// A transaction frees a key, with or without writing it.
+  RELEASE;
 
   /// The name in lower case, as logged.
   public String label() {

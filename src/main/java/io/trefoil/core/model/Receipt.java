@@ -2,8 +2,9 @@ package io.trefoil.core.model;
 
 import java.util.List;
 
-/// Records the last batch of one coordinator that was applied to a key. A proposer that gets the
-/// same batch again returns these results instead of applying it twice (`Rule.KEEP_RECEIPTS`).
+/// Records the last batch of one coordinator and [Lane] that was applied to a key. A proposer that
+/// gets the same batch again returns these results instead of applying it twice
+/// (`Rule.KEEP_RECEIPTS`).
 ///
 /// Source: Lee et al., Implementing Linearizability at Large Scale and Low Latency (RIFL), 2015.
 ///
@@ -16,12 +17,28 @@ import java.util.List;
 /// @param kinds the kind of each applied change, for the voters' operation logs
 public record Receipt(
     NodeId coordinator,
+    Lane lane,
     long batch,
     long untilMillis,
     List<ChangeResult> results,
     List<OperationKind> kinds) {
 
   private static final int LARGE_BYTES = 4 << 10;
+
+  /// The receipt of an ordinary batch.
+  public Receipt(
+      NodeId coordinator,
+      long batch,
+      long untilMillis,
+      List<ChangeResult> results,
+      List<OperationKind> kinds) {
+    this(coordinator, Lane.ORDINARY, batch, untilMillis, results, kinds);
+  }
+
+  /// Whether the batch came from this coordinator, in this lane.
+  public boolean isFrom(NodeId sender, Lane in) {
+    return lane == in && coordinator.equals(sender);
+  }
 
   /// Whether the replies in these results exceed 4 KiB, which is worth an extra round to remove
   /// them from the disks.
@@ -32,6 +49,6 @@ public record Receipt(
   /// What remains of this receipt once its coordinator has released it. The new receipt has no
   /// results, but still keeps every batch before `laterBatch` from being applied.
   public Receipt releasedBy(long laterBatch) {
-    return new Receipt(coordinator, laterBatch - 1, untilMillis, List.of(), List.of());
+    return new Receipt(coordinator, lane, laterBatch - 1, untilMillis, List.of(), List.of());
   }
 }

@@ -90,4 +90,22 @@ public record Record(
   public int payloadBytes() {
     return valueBytes() + (lock.isPresent() ? DecidedWrite.bytesOf(lock.get().decision()) : 0);
   }
+
+  /// Whether the value must be replaced with a tombstone now. A locked value does not expire.
+  ///
+  /// @param wallMillis the cluster time, in milliseconds since 1970
+  public boolean mustExpireAt(long wallMillis) {
+    return lock.isEmpty() && isExpiredAt(wallMillis);
+  }
+
+  /// A small version of this record: a value keeps only its media type, and a lock loses its
+  /// decision.
+  public Record withoutContent() {
+    return new Record(
+        version,
+        value.map(full -> new Value(new byte[0], full.contentType())),
+        expiresAtMillis,
+        base,
+        lock.map(full -> full.deciding(List.of())));
+  }
 }

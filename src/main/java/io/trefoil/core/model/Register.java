@@ -18,7 +18,12 @@ public record Register(
 
   /// The approximate memory of the value and the dedup state, in bytes.
   public int memoryBytes() {
-    return valueBytes() + dedupState.memoryBytes();
+    return payloadBytes() + dedupState.memoryBytes();
+  }
+
+  /// The [Record#payloadBytes] of the record; 0 if there is none.
+  public int payloadBytes() {
+    return record.isPresent() ? record.get().payloadBytes() : 0;
   }
 
   /// The size of the value in bytes; 0 if there is none.

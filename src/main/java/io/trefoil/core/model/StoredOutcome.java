@@ -12,6 +12,14 @@ import java.util.Collection;
 ///   1970
 public record StoredOutcome(
     long idempotency, long fingerprint, long untilMillis, ChangeResult result) {
+  /// The result for a request with the same Idempotency-Key: the stored one if the request has the
+  /// same fingerprint, and otherwise an error.
+  public ChangeResult replayFor(long other) {
+    return fingerprint == other
+        ? result
+        : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED);
+  }
+
   /// The total size of the replies in some records, in bytes.
   public static int replyBytes(Collection<StoredOutcome> outcomes) {
     int bytes = 0;

@@ -11,8 +11,6 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
   /// Approximate size of ballots and version in bytes.
   private static final int FRAME_BYTES = 64;
 
-  private static final byte[] NOTHING = {};
-
   /// A register from which nothing is omitted.
   public StoredRegister(Key key, Register register) {
     this(key, register, 0);
@@ -26,16 +24,7 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
   /// A small version of this register, for listings and sweeps. A value keeps its media type but
   /// loses its bytes, and the dedup state keeps only the times until which it is needed.
   public StoredRegister withoutContent() {
-    Optional<Record> record =
-        register
-            .record()
-            .map(
-                full ->
-                    new Record(
-                        full.version(),
-                        full.value().map(value -> new Value(NOTHING, value.contentType())),
-                        full.expiresAtMillis(),
-                        full.base()));
+    Optional<Record> record = register.record().map(Record::withoutContent);
     DedupState whole = register.dedupState();
     var dedupState =
         new DedupState(
@@ -54,7 +43,7 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
 
   /// The same as [#bytes], without the key.
   public static int bytesOf(Register register) {
-    return FRAME_BYTES + register.valueBytes() + register.dedupState().bytes();
+    return FRAME_BYTES + register.payloadBytes() + register.dedupState().bytes();
   }
 
   /// The sum of [#bytes] of some registers.

@@ -14,13 +14,16 @@ public sealed interface Condition {
   /// @param wallMillis the cluster time in milliseconds since 1970, which decides whether the value
   ///   has expired
   default boolean holdsFor(Optional<Record> record, long wallMillis) {
-    Optional<Record> seen = record.filter(r -> r.visibleAt(wallMillis));
+    return holdsFor(record.filter(r -> r.visibleAt(wallMillis)).map(Record::version));
+  }
+
+  /// Whether the condition holds for a key whose value has this version; empty if it has no value.
+  default boolean holdsFor(Optional<Version> seen) {
     return switch (this) {
       case Always() -> true;
       case Absent() -> seen.isEmpty();
       case Present() -> seen.isPresent();
-      case VersionIn(List<Version> versions) ->
-          seen.isPresent() && versions.contains(seen.get().version());
+      case VersionIn(List<Version> versions) -> seen.isPresent() && versions.contains(seen.get());
     };
   }
 

@@ -1,15 +1,20 @@
 package io.trefoil.core.operation;
 
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.BiFunction;
 
-/// An operation of a client on one key.
+/// An operation on one key, or a [Transaction] on several.
 public sealed interface Operation {
 
   /// The key.
@@ -20,14 +25,16 @@ public sealed interface Operation {
     return switch (this) {
       case Put put -> put.value().bytes().length;
       case Call call -> call.program().length;
-      case Get _, Inspect _, Delete _, Add _, Expire _ -> 0;
+      case Get _, Inspect _, Delete _, Add _, Expire _, Check _ -> 0;
+      case TransactionStep step -> DecidedWrite.bytesOf(step.writes());
+      case Transaction transaction -> transaction.bytes();
     };
   }
 
   /// The kind under which the operation appears in the operation log and the metrics.
   default OperationKind kind() {
     return switch (this) {
-      case Get _ -> OperationKind.READ;
+      case Get _, Check _ -> OperationKind.READ;
       case Inspect _ -> OperationKind.INSPECT;
       case Delete _ -> OperationKind.DELETE;
       case Add _ -> OperationKind.ADD;
@@ -39,6 +46,10 @@ public sealed interface Operation {
             case Condition.Absent _ -> OperationKind.CREATE;
             case Condition.Present _, Condition.VersionIn _ -> OperationKind.UPDATE;
           };
+      case Transaction _ -> OperationKind.TRANSACTION;
+      case TransactionStep.Lock _ -> OperationKind.LOCK;
+      case TransactionStep.Commit _ -> OperationKind.COMMIT;
+      case TransactionStep.Release _, TransactionStep.Abort _ -> OperationKind.RELEASE;
     };
   }
 
@@ -51,12 +62,53 @@ public sealed interface Operation {
   /// is not linearizable.
   record Inspect(Key key) implements Operation {}
 
+  /// Makes its [OperationList] fail unless the condition holds. It cannot be executed on its own.
+  record Check(Key key, Condition condition) implements Operation {}
+
+  /// A function from the records of several keys to writes and a result. It takes effect as a
+  /// whole, at one instant (docs/internals/protocols/transactions.md). It runs at its coordinator,
+  /// perhaps more than once, so it has no side effects.
+  non-sealed interface Transaction extends Operation {
+    /// The limit of [#size].
+    int MAX_SIZE = KeyLock.RESERVED_VERSIONS;
+
+    /// The limit on the total size of the values that it writes, in bytes.
+    int MAX_WRITE_BYTES = Value.MAX_BYTES;
+
+    /// The limit on the total size of the values that it reads, in bytes.
+    int MAX_READ_BYTES = 4 << 20;
+
+    /// All keys that it may read or write; at least one.
+    SortedSet<Key> keys();
+
+    /// The first key, which keeps the outcome of the request's Idempotency-Key.
+    @Override
+    default Key key() {
+      return keys().first();
+    }
+
+    /// Whether it needs the bytes of a key's value. If not, they may be left out of the workspace.
+    boolean needsValue(Key key);
+
+    /// False if it only reads. It then takes no locks, unless its keys keep changing.
+    boolean mayWrite();
+
+    /// The number of its operations, which is at least the number of its keys and of its writes.
+    int size();
+
+    /// The size of its arguments in bytes.
+    int bytes();
+
+    /// Reads and writes the workspace. The writes count only if the result is a success.
+    ChangeResult run(Workspace workspace);
+  }
+
   /// A function from a key's current record to its next one. It is plain data, so that it can be
   /// sent to the key's proposer. A proposer may evaluate it more than once, so it has no side
   /// effects.
   ///
   /// Source: Rystsov, CASPaxos: Replicated State Machines without logs, 2018.
-  sealed interface Change extends Operation {
+  sealed interface Change extends Operation permits BuiltIn, Call, TransactionStep {
 
     /// The condition on the key's current record. If it does not hold, the change is refused
     /// without being evaluated.
@@ -76,6 +128,17 @@ public sealed interface Operation {
 
   /// What the function of a change returns.
   sealed interface Update {
+    /// Carries out the update, and returns its result.
+    ///
+    /// @param write stores a value or a deletion with its expiry, and returns the new version
+    default ChangeResult result(BiFunction<Optional<Value>, Long, Version> write) {
+      return switch (this) {
+        case To(var value, long expiresAtMillis, var reply) ->
+            new ChangeResult.Written(write.apply(value, expiresAtMillis), reply);
+        case Keep(var reply) -> new ChangeResult.Kept(reply);
+        case Impossible(var cause) -> new ChangeResult.Invalid(cause);
+      };
+    }
 
     /// The size of the reply in bytes; 0 if there is none.
     default int replyBytes() {
@@ -160,20 +223,32 @@ public sealed interface Operation {
 
   /// Adds to the decimal integer that the key holds, and replies with the sum in decimal digits.
   /// The value keeps its expiry. A key without a value counts as 0, and gets the request's time to
-  /// live. The change is invalid if the value is not a 64-bit integer, or if the sum overflows.
+  /// live. The change is invalid if the value is not a 64-bit integer, or if the sum overflows or
+  /// is out of bounds.
   ///
   /// @param maxBytes the size limit for values
-  record Add(Key key, long amount, int maxBytes, Condition condition) implements BuiltIn {
+  /// @param min the lowest sum that is allowed
+  /// @param max the highest sum that is allowed
+  record Add(Key key, long amount, int maxBytes, Condition condition, long min, long max)
+      implements BuiltIn {
 
     /// The longest value that is parsed as a number, including the whitespace around it.
     private static final int MAX_NUMBER_LENGTH = 100;
+
+    /// An addition without bounds.
+    public Add(Key key, long amount, int maxBytes, Condition condition) {
+      this(key, amount, maxBytes, condition, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
 
     @Override
     public Update apply(Optional<Record> current, long expiresAtMillis) {
       try {
         long number = current.flatMap(Record::value).map(Add::number).orElse(0L);
-        byte[] sum =
-            Long.toString(Math.addExact(number, amount)).getBytes(StandardCharsets.US_ASCII);
+        long total = Math.addExact(number, amount);
+        if (total < min || total > max) {
+          return new Update.Impossible(ChangeResult.Cause.OUT_OF_BOUNDS);
+        }
+        byte[] sum = Long.toString(total).getBytes(StandardCharsets.US_ASCII);
         if (sum.length > maxBytes) {
           return new Update.Impossible(ChangeResult.Cause.TOO_LARGE);
         }

@@ -27,6 +27,11 @@ public sealed interface Outcome {
       case ChangeResult.Kept(var reply) -> new Unchanged(reply);
       case ChangeResult.Refused(var current) -> new Refused(current);
       case ChangeResult.Invalid(var cause) -> new Invalid(cause);
+      case ChangeResult.Read(var record) -> new Found(record);
+      case ChangeResult.Transacted(var results) ->
+          new Transacted(
+              results.stream().map(each -> of(each, acknowledgements)).toList(),
+              result.isSuccess());
     };
   }
 
@@ -35,6 +40,7 @@ public sealed interface Outcome {
     return switch (this) {
       case Done(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
       case Unchanged(var reply) -> reply.bytes().length;
+      case Transacted(var outcomes, _) -> outcomes.stream().mapToInt(Outcome::foundBytes).sum();
       case Found _, Inspected _, Listed _, Refused _, Invalid _, NotDone _, Unknown _ -> 0;
     };
   }
@@ -94,6 +100,13 @@ public sealed interface Outcome {
   /// A finished call that wrote nothing, so the key keeps its version.
   record Unchanged(Value reply) implements Outcome {}
 
+  /// A transaction that was evaluated.
+  ///
+  /// @param outcomes one for each operation
+  /// @param isCommitted false if some operations are [Refused] or [Invalid]. Nothing was changed
+  ///   then, and the other outcomes have no meaning
+  record Transacted(List<Outcome> outcomes, boolean isCommitted) implements Outcome {}
+
   /// The condition did not hold; nothing was changed.
   ///
   /// @param current the version of the value that the key had; empty if it had none
@@ -122,6 +135,9 @@ public sealed interface Outcome {
 
     /// Voters answered, but another proposer interfered.
     record Contended() implements Reason {}
+
+    /// A transaction held a key for too long.
+    record Locked() implements Reason {}
 
     /// A voter refused the ballot as too far ahead of its clock.
     record ClockOff() implements Reason {}

@@ -40,6 +40,12 @@ public record Request(
     return new Request(operation, ack, idempotency, millis, timeoutMillis, namesCondition);
   }
 
+  /// When a value expires that this request writes at `wallMillis`; 0 for never. Both times are in
+  /// milliseconds since 1970.
+  public long expiresAtMillis(long wallMillis) {
+    return ttlMillis == 0 ? 0 : wallMillis + ttlMillis;
+  }
+
   /// The approximate size of the request in a message, in bytes.
   public int bytes() {
     int type = operation instanceof Operation.Put put ? put.value().contentType().length() : 0;

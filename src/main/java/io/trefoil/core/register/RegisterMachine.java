@@ -26,6 +26,7 @@ import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.coordinator.Admission;
 import io.trefoil.core.register.coordinator.Batcher;
 import io.trefoil.core.register.coordinator.Coordinator;
+import io.trefoil.core.register.coordinator.OpenOperation;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.AdmissionSettings;
@@ -62,6 +63,9 @@ import io.trefoil.core.register.replica.Replica;
 import io.trefoil.core.register.replica.ReplicaTable;
 import io.trefoil.core.register.replica.Retention;
 import io.trefoil.core.register.replica.TombstoneCollector;
+import io.trefoil.core.register.transaction.LockResolver;
+import io.trefoil.core.register.transaction.TransactionScheduler;
+import io.trefoil.core.register.transaction.TransactionSteps;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +85,8 @@ import java.util.random.RandomGenerator;
 /// - The [Proposer] applies batches of changes to a key, and runs Paxos to get the result accepted.
 /// - The [Replica] is the Paxos acceptor for the partitions that this node votes for.
 ///
+/// [TransactionScheduler] runs transactions over several keys, as changes of those keys.
+///
 /// Background work cleans up: [PendingRepair] completes writes that some voter missed,
 /// [ExpirySweeper] removes expired values, and [OrphanSweeper] removes left-over tombstones and
 /// promises.
@@ -97,6 +103,9 @@ public final class RegisterMachine
 
   private final Admission admission;
   private final Coordinator coordinator;
+  private final TransactionScheduler transactions;
+  private final TransactionSteps steps;
+  private final LockResolver resolver;
   private final Batcher batcher;
   private final Proposer proposer;
   private final RoundTrips trips;
@@ -173,7 +182,12 @@ public final class RegisterMachine
             rules);
     this.proposer = new Proposer(context, memory.bytes() / 2);
     this.batcher = new Batcher(self, directory, clock, trips, proposer);
-    this.coordinator = new Coordinator(directory, trips, batcher, settings.admission().maxOpen());
+    this.coordinator =
+        new Coordinator(
+            directory, trips, batcher, settings.admission().maxOpen(), this::beginTransaction);
+    this.steps = new TransactionSteps(context, coordinator);
+    this.resolver = new LockResolver(steps);
+    this.transactions = new TransactionScheduler(steps);
     this.admission =
         new Admission(
             coordinator,
@@ -411,8 +425,14 @@ public final class RegisterMachine
       case Input.Asked(_, ListRequest _, _) -> Check.that(false, "listings have their own machine");
       case Input.Told(Notice notice) -> told(notice);
     }
-    admission.proceed(turn);
+    do {
+      admission.proceed(turn);
+    } while (steps.proceed(turn));
     otherVersions.keep(turn);
+  }
+
+  private void beginTransaction(OpenOperation operation, RegisterTurn current) {
+    transactions.begin(operation, current);
   }
 
   /// A request may have waited in a socket buffer while this process was frozen, and its client may
@@ -452,7 +472,8 @@ public final class RegisterMachine
         pacer.clientServed(turn.now());
         expirySweeper.valuesWritten(record.expiresAtMillis() == 0 ? 0 : 1, turn);
       }
-    } else if (message instanceof RegisterMessage.Read read && read.kind() == OperationKind.READ) {
+    } else if (message instanceof RegisterMessage.Read read
+        && (read.kind() == OperationKind.READ || read.kind() == OperationKind.TRANSACTION)) {
       pacer.clientServed(turn.now());
     } else if (message instanceof RegisterMessage.StoreOutcomes rows) {
       expirySweeper.remainsWritten(rows.outcomes().size(), turn);
@@ -469,6 +490,8 @@ public final class RegisterMachine
       case Applied applied -> batcher.applied(from.id(), applied, turn);
       case Delayed delayed -> batcher.delayed(from.id(), delayed);
       case Declined declined -> batcher.declined(from.id(), declined, turn);
+      case RegisterMessage.Inquire inquiry -> transactions.inquired(from, inquiry, turn);
+      case RegisterMessage.Heartbeat heartbeat -> proposer.locks().heard(heartbeat);
     }
   }
 
@@ -479,6 +502,9 @@ public final class RegisterMachine
       case RegisterAlarm.BatchDue(long batch) -> batcher.due(batch, turn);
       case RegisterAlarm.PauseEnded(Key key) -> proposer.pauseEnded(key, turn);
       case RegisterAlarm.SlowLaneDue _ -> proposer.slowLaneDue(turn);
+      case RegisterAlarm.LockWaitDue(Key key) -> proposer.lockWaitEnded(key, turn);
+      case RegisterAlarm.InquiriesDue _ -> resolver.resolve(proposer.locks().tick(turn), turn);
+      case RegisterAlarm.TransactionDue(long number) -> transactions.timedOut(number, turn);
       case RegisterAlarm.SettleDue _ -> settler.flush(turn);
       case RegisterAlarm.CollectionDue _ -> replica.collectionDue(turn);
       case RegisterAlarm.MergeDue _ -> partitionReplicas.mergeDue(turn);

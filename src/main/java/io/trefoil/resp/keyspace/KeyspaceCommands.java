@@ -153,6 +153,6 @@ public final class KeyspaceCommands {
     return session
         .keys()
         .execute(session.caller(), request.within(session.settings().resp().timeout().toMillis()))
-        .map(outcome -> Session.definite(outcome, writes));
+        .map(outcome -> OutcomeProblems.definite(outcome, writes));
   }
 }

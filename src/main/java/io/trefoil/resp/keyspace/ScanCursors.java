@@ -13,6 +13,7 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.resp.Session;
+import io.trefoil.service.problem.OutcomeProblems;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,6 +71,6 @@ record ScanCursors(Session session) {
     return session
         .keys()
         .executeHidden(session.caller(), request)
-        .map(outcome -> Session.definite(outcome, false));
+        .map(outcome -> OutcomeProblems.definite(outcome, false));
   }
 }

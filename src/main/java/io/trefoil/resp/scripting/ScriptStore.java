@@ -17,6 +17,7 @@ import io.trefoil.redis.program.Program;
 import io.trefoil.redis.script.LuaScript;
 import io.trefoil.resp.PlanRun;
 import io.trefoil.resp.Session;
+import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,6 @@ final class ScriptStore {
   static Uni<Outcome> execute(Session session, Operation operation) {
     return Uni.createFrom()
         .deferred(() -> session.keys().executeHidden(session.caller(), session.request(operation)))
-        .map(outcome -> Session.definite(outcome, false));
+        .map(outcome -> OutcomeProblems.definite(outcome, false));
   }
 }

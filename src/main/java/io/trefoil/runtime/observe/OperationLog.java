@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.ToIntFunction;
 ///
 /// `outcome` is success, fail or unknown; `micros` is the time from the request to the answer. Keys
 /// are escaped as in a URL, so a line has no other spaces or line breaks. `version` is `-` where
-/// there is none. Values are never logged.
+/// there is none. Values are never logged. A transaction has a line for each of its keys.
 public final class OperationLog implements NodeListener {
 
   /// The logger's category.
@@ -44,7 +45,14 @@ public final class OperationLog implements NodeListener {
 
   @Override
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
-    Key key = request.operation().key();
+    if (request.operation() instanceof Operation.Transaction transaction) {
+      transaction.keys().forEach(key -> log(key, request, outcome, nanos));
+    } else {
+      log(request.operation().key(), request, outcome, nanos);
+    }
+  }
+
+  private void log(Key key, Request request, Outcome outcome, long nanos) {
     StringBuilder line = new StringBuilder(192);
     line.append("role=coordinator op=").append(request.operation().kind().label());
     line.append(" outcome=").append(label(outcome));
@@ -85,6 +93,7 @@ public final class OperationLog implements NodeListener {
       case Outcome.Done _, Outcome.Unchanged _, Outcome.Inspected _, Outcome.Listed _ -> "success";
       case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
+      case Outcome.Transacted(_, boolean isCommitted) -> isCommitted ? "success" : "fail";
     };
   }
 
@@ -94,6 +103,7 @@ public final class OperationLog implements NodeListener {
       case Outcome.Done(var version, _, _) -> Optional.of(version);
       case Outcome.Refused(var current) -> current;
       case Outcome.Inspected _,
+          Outcome.Transacted _,
           Outcome.Listed _,
           Outcome.Unchanged _,
           Outcome.Invalid _,

@@ -82,6 +82,7 @@ public final class OperationTracing implements NodeListener {
       case Outcome.Unknown(var reason) -> span.setStatus(StatusCode.ERROR, "unknown: " + reason);
       case Outcome.Found _,
           Outcome.Inspected _,
+          Outcome.Transacted _,
           Outcome.Listed _,
           Outcome.Done _,
           Outcome.Refused _,
@@ -115,7 +116,7 @@ public final class OperationTracing implements NodeListener {
     switch (step) {
       case Event.VoterAsked(_, int round, NodeId voter, var question) -> {
         Span known = trace.questions.get(new Asked(round, voter));
-        if (known == null) {
+        if (known == null || !known.isRecording()) {
           trace.questions.put(new Asked(round, voter), ask(trace, round, voter, question));
         } else {
           known.addEvent("asked again");

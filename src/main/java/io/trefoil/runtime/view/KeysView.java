@@ -59,6 +59,7 @@ public record KeysView(
             Outcome.Unchanged _,
             Outcome.Invalid _,
             Outcome.Inspected _,
+            Outcome.Transacted _,
             Outcome.Listed _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }

@@ -4,6 +4,7 @@ import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Reason;
 import java.util.List;
 
@@ -12,13 +13,30 @@ public final class OutcomeProblems {
 
   private OutcomeProblems() {}
 
+  /// The same outcome.
+  ///
+  /// @throws ProblemException if it is invalid, not done, or unknown
+  public static Outcome definite(Outcome outcome, boolean writes) {
+    if (outcome instanceof Outcome.NotDone(var reason)) {
+      throw notDone(reason);
+    }
+    if (outcome instanceof Outcome.Unknown(var reason)) {
+      throw writes ? unknown(reason) : readFailed(reason);
+    }
+    if (outcome instanceof Outcome.Invalid(var cause)) {
+      throw invalid(cause);
+    }
+    return outcome;
+  }
+
   /// The operation was not done, and will not be.
   public static ProblemException notDone(Reason reason) {
     ProblemKind kind =
         switch (reason) {
           case Reason.NoQuorum _ -> ProblemKind.QUORUM_UNAVAILABLE;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.Contended _, Reason.ClockOff _, Reason.Forgotten _ -> ProblemKind.CONTENDED;
+          case Reason.Contended _, Reason.Locked _, Reason.ClockOff _, Reason.Forgotten _ ->
+              ProblemKind.CONTENDED;
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.DiskFull _ -> ProblemKind.DISK_FULL;
@@ -35,6 +53,13 @@ public final class OutcomeProblems {
               "The key's value is not a whole decimal number of 64 bits.");
       case OVERFLOW ->
           unchanged(ProblemKind.NUMBER_OVERFLOW, "The sum would have more than 64 bits.");
+      case OUT_OF_BOUNDS ->
+          unchanged(ProblemKind.OUT_OF_BOUNDS, "The sum would be below min or above max.");
+      case TRANSACTION_TOO_LARGE ->
+          unchanged(
+              ProblemKind.VALUE_TOO_LARGE,
+              "A transaction may use 1,000 keys, read 4 MiB of values and write 1 MiB. With an"
+                  + " Idempotency-Key, the values that it returns count as written.");
       case TOO_LARGE ->
           unchanged(
               ProblemKind.VALUE_TOO_LARGE,
@@ -84,7 +109,7 @@ public final class OutcomeProblems {
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.Contended _, Reason.ClockOff _ -> ProblemKind.CONTENDED;
+          case Reason.Contended _, Reason.Locked _, Reason.ClockOff _ -> ProblemKind.CONTENDED;
           case Reason.NoQuorum _, Reason.Forgotten _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
         };
@@ -103,6 +128,7 @@ public final class OutcomeProblems {
       case Reason.TimedOut _ ->
           "The time for the request (Trefoil-Timeout) ended. Enough replicas seem to be alive, but"
               + " they may be slow, have no lease, or have just failed.";
+      case Reason.Locked _ -> "Other transactions held a key until the time for the request ended.";
       case Reason.Contended _ -> "Nodes disagree on who changes the key.";
       case Reason.ClockOff _ ->
           "A clock is far off, or was when the key was last used: a replica refuses the time of"
@@ -139,6 +165,7 @@ public final class OutcomeProblems {
       case Reason.NoQuorum(List<NodeId> missing) -> missing;
       case Reason.DiskFull(List<NodeId> full) -> full;
       case Reason.Contended _,
+          Reason.Locked _,
           Reason.ClockOff _,
           Reason.TimeUnknown _,
           Reason.TimedOut _,

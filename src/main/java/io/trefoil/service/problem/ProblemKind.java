@@ -8,6 +8,7 @@ public enum ProblemKind {
   PRECONDITION_FAILED(412, OperationEffect.REFUSED, "The condition does not hold"),
   NOT_A_NUMBER(409, OperationEffect.REFUSED, "The key's value is not a number"),
   NUMBER_OVERFLOW(409, OperationEffect.REFUSED, "The sum is out of range"),
+  OUT_OF_BOUNDS(412, OperationEffect.REFUSED, "The sum is outside min and max"),
   IDEMPOTENCY_KEY_REUSED(
       422, OperationEffect.REFUSED, "The Idempotency-Key belongs to another request"),
   BAD_KEY(400, OperationEffect.NONE, "The key is not valid"),
@@ -77,6 +78,7 @@ public enum ProblemKind {
           PRECONDITION_FAILED,
           NOT_A_NUMBER,
           NUMBER_OVERFLOW,
+          OUT_OF_BOUNDS,
           IDEMPOTENCY_KEY_REUSED,
           BAD_KEY,
           BAD_REQUEST,

@@ -26,7 +26,7 @@ record Transaction(int number, OperationKind kind, String key, Optional<String> 
       case UPDATE -> new Operation.Put(name, written(), new Condition.Present());
       case DELETE -> new Operation.Delete(name, new Condition.Present());
       case READ -> new Operation.Get(name, Consistency.LINEARIZABLE);
-      case WRITE, ADD, EXPIRE, CALL, INSPECT, REPAIR ->
+      case WRITE, ADD, EXPIRE, CALL, INSPECT, REPAIR, TRANSACTION, LOCK, COMMIT, RELEASE ->
           throw new IllegalStateException("the original had no operation " + kind.label());
     };
   }

@@ -1,14 +1,21 @@
 package io.trefoil.simulation.history;
 
 import io.trefoil.core.model.ChangeResult.Cause;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// One operation of one client, as the client saw it.
 ///
@@ -42,7 +49,12 @@ public record ClientCall(
   /// Whether its answer tells of the key at some time between request and answer.
   boolean isCertain() {
     return switch (outcome().orElse(null)) {
-      case Outcome.Found _, Outcome.Done _, Outcome.Unchanged _, Outcome.Refused _ -> true;
+      case Outcome.Found _,
+          Outcome.Done _,
+          Outcome.Unchanged _,
+          Outcome.Refused _,
+          Outcome.Transacted _ ->
+          true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
       case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
@@ -73,8 +85,72 @@ public record ClientCall(
 
   /// Whether it is a change that may take effect at any time after its request, or never.
   boolean isUnknown() {
-    return operation instanceof Operation.Change
+    return (operation instanceof Operation.Change
+            || operation instanceof Operation.Transaction transaction && transaction.mayWrite())
         && (returned.isEmpty() || returned.get().outcome() instanceof Outcome.Unknown);
+  }
+
+  /// The keys that it may read or write.
+  Collection<Key> keys() {
+    return operation instanceof Operation.Transaction transaction
+        ? transaction.keys()
+        : List.of(operation.key());
+  }
+
+  /// Whether it is a transaction in which some operation has failed.
+  boolean isRolledBack() {
+    return outcome().orElse(null) instanceof Outcome.Transacted(_, boolean isCommitted)
+        && !isCommitted;
+  }
+
+  /// The operations of a transaction as calls of their own, or else just this call. An operation
+  /// whose result the client was not told has an unknown outcome.
+  List<ClientCall> parts() {
+    return operation instanceof OperationList list
+        ? IntStream.range(0, list.size()).mapToObj(i -> part(list.operations().get(i), i)).toList()
+        : List.of(this);
+  }
+
+  private ClientCall part(Request part, int index) {
+    Optional<Return> answer =
+        returned.map(
+            whole ->
+                whole.outcome instanceof Outcome.Transacted(var parts, _)
+                    ? new Return(whole.at, shown(part.operation(), parts.get(index)))
+                    : whole);
+    return new ClientCall(
+        client,
+        coordinator,
+        part.operation(),
+        part.ttlMillis(),
+        timeoutMillis,
+        invoked,
+        answer,
+        List.of());
+  }
+
+  /// A check shows only the version.
+  private Outcome shown(Operation part, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Found _ when isRolledBack() ->
+          new Outcome.Unknown(new Outcome.Reason.Forgotten());
+      case Outcome.Found(var record, _) when part instanceof Operation.Check ->
+          new Outcome.Found(record.map(Record::version).map(Record::tombstone));
+      case Outcome _ -> outcome;
+    };
+  }
+
+  /// The lowest version of each key that its answer shows to have existed.
+  Map<Key, Version> versions() {
+    Map<Key, Version> versions = new LinkedHashMap<>();
+    if (!isRolledBack()) {
+      parts()
+          .forEach(
+              part ->
+                  part.version()
+                      .ifPresent(shown -> versions.putIfAbsent(part.operation.key(), shown)));
+    }
+    return versions;
   }
 
   /// The version in its answer.
@@ -91,6 +167,7 @@ public record ClientCall(
       case Outcome.Inspected _,
           Outcome.Listed _,
           Outcome.Unchanged _,
+          Outcome.Transacted _,
           Outcome.Invalid _,
           Outcome.NotDone _,
           Outcome.Unknown _ ->
@@ -128,23 +205,23 @@ public record ClientCall(
 
   /// The first later answer that tells another outcome; empty if all agree.
   Optional<Return> differing() {
-    return repeated.stream().filter(other -> !isSame(returned.get().outcome(), other)).findFirst();
+    return repeated.stream()
+        .filter(other -> !isSame(returned.get().outcome(), other.outcome()))
+        .findFirst();
   }
 
-  private static boolean isSame(Outcome first, Return other) {
+  private static boolean isSame(Outcome first, Outcome other) {
     return switch (first) {
       case Outcome.Done(Version version, _, var reply) ->
-          other.outcome() instanceof Outcome.Done same
+          other instanceof Outcome.Done same
               && same.version().equals(version)
               && same.reply().equals(reply);
-      case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ ->
-          first.equals(other.outcome());
-      case Outcome.Found _,
-          Outcome.Inspected _,
-          Outcome.Listed _,
-          Outcome.NotDone _,
-          Outcome.Unknown _ ->
-          false;
+      case Outcome.Transacted(var parts, _) ->
+          other instanceof Outcome.Transacted(var same, _)
+              && IntStream.range(0, parts.size()).allMatch(i -> isSame(parts.get(i), same.get(i)));
+      case Outcome.Found _, Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ ->
+          first.equals(other);
+      case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
     };
   }
 

@@ -8,10 +8,14 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// All requests and answers of a run's clients, in the order in which they happened.
 public final class History {
@@ -73,6 +77,7 @@ public final class History {
   public void answer(int call, Outcome outcome, long nanos) {
     if (outcome instanceof Outcome.Done
         || outcome instanceof Outcome.Unchanged
+        || outcome instanceof Outcome.Transacted
         || outcome instanceof Outcome.Refused
         || outcome instanceof Outcome.Invalid) {
       if (calls.get(call).returned().isEmpty()) {
@@ -110,8 +115,29 @@ public final class History {
     return List.copyOf(calls);
   }
 
-  /// The calls by key, with keys in the order of their first call. What watchers were told comes
-  /// first.
+  /// The calls in groups that have no key in common: the keys of a transaction are in one group.
+  public Map<Set<Key>, List<ClientCall>> byGroup() {
+    Map<Key, Set<Key>> groups = new LinkedHashMap<>();
+    for (ClientCall call : calls) {
+      Set<Key> group = new TreeSet<>(call.keys());
+      call.keys().forEach(key -> group.addAll(groups.getOrDefault(key, Collections.emptySet())));
+      group.forEach(key -> groups.put(key, group));
+    }
+    Map<Key, List<ClientCall>> byKey = byKey();
+    Map<Set<Key>, List<ClientCall>> byGroup = new LinkedHashMap<>();
+    groups.forEach(
+        (key, group) ->
+            byGroup
+                .computeIfAbsent(group, _ -> new ArrayList<>())
+                .addAll(byKey.getOrDefault(key, List.of())));
+    byGroup
+        .values()
+        .forEach(each -> each.sort(Comparator.comparingLong(call -> call.invoked().order())));
+    return byGroup;
+  }
+
+  /// The calls by their first key, with keys in the order of their first call. What watchers were
+  /// told comes first.
   public Map<Key, List<ClientCall>> byKey() {
     var keys = new LinkedHashMap<Key, List<ClientCall>>();
     for (ClientCall call : calls) {

@@ -6,6 +6,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.program.Program;
 import java.math.BigInteger;
@@ -41,34 +42,44 @@ record KeyModel(long clockErrorMillis) {
 
   private record Failed(Cause cause) implements Result {}
 
-  /// The states that a call can leave behind; none if it cannot have ended as it did. A call with
-  /// an unknown outcome is taken as done.
-  List<KeyState> after(ClientCall call, KeyState state) {
+  /// The states in which a call can find a key, whose value may have expired.
+  List<KeyState> foundBy(ClientCall call, KeyState state) {
     var next = new ArrayList<KeyState>(2);
     if (!state.expiry().mustBeOverFor(call)) {
-      next.addAll(seeing(call, state));
+      next.add(state);
     }
     if (state.expiry().mayBeOverFor(call)) {
-      next.addAll(seeing(call, state.absent()));
+      next.add(state.absent());
     }
     return next;
   }
 
-  private List<KeyState> seeing(ClientCall call, KeyState state) {
+  /// The states that a call can leave behind; none if it cannot have ended as it did. A call with
+  /// an unknown outcome is taken as done.
+  List<KeyState> after(ClientCall call, KeyState state) {
     Outcome outcome = call.outcome().orElse(null);
+    Condition condition =
+        switch (call.operation()) {
+          case Operation.Change change -> change.condition();
+          case Operation.Check check -> check.condition();
+          case Operation _ -> new Condition.Always();
+        };
     if (outcome instanceof Outcome.Found(var record, _)) {
-      return state.showing(record).map(List::of).orElse(List.of());
+      return state.showing(record).map(shown -> meeting(condition, shown)).orElse(List.of());
     }
-    var change = (Operation.Change) call.operation();
+
     if (outcome instanceof Outcome.Refused(var current)) {
       return state
           .showing(current.map(Record::tombstone))
-          .filter(shown -> meeting(change.condition(), shown).isEmpty())
+          .filter(shown -> meeting(condition, shown).isEmpty())
           .map(List::of)
           .orElse(List.of());
     }
+    if (!(call.operation() instanceof Operation.Change)) {
+      return meeting(condition, state);
+    }
     var next = new ArrayList<KeyState>(1);
-    for (KeyState met : meeting(change.condition(), state)) {
+    for (KeyState met : meeting(condition, state)) {
       ending(call, met, apply(call, met)).ifPresent(next::add);
     }
     return next;
@@ -102,6 +113,7 @@ record KeyModel(long clockErrorMillis) {
   private Result apply(ClientCall call, KeyState state) {
     ExpiryWindow asked = ExpiryWindow.of(call, call.ttlMillis(), clockErrorMillis);
     return switch ((Operation.Change) call.operation()) {
+      case TransactionStep _ -> throw new IllegalArgumentException("no client sends " + call);
       case Operation.Call made -> run(Program.decode(made.program()), call, state);
       case Operation.Put put -> new Changed(state.holding(put.value(), asked));
       case Operation.Delete _ -> new Changed(state.absent());
@@ -140,6 +152,9 @@ record KeyModel(long clockErrorMillis) {
     BigInteger sum = number.get().add(BigInteger.valueOf(add.amount()));
     if (sum.bitLength() >= Long.SIZE) {
       return new Failed(Cause.OVERFLOW);
+    }
+    if (sum.longValue() < add.min() || sum.longValue() > add.max()) {
+      return new Failed(Cause.OUT_OF_BOUNDS);
     }
     byte[] digits = sum.toString().getBytes(StandardCharsets.US_ASCII);
     if (digits.length > add.maxBytes()) {

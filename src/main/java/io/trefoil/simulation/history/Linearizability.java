@@ -4,10 +4,13 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.history.Identities.Contradiction;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Decides exactly whether a history is linearizable: whether each key has an order of its
@@ -22,7 +25,9 @@ import java.util.stream.IntStream;
 ///   tells the same outcome.
 /// - A value that has expired counts as no value. The nodes' clocks may disagree about when that
 ///   is, but once the value is gone, it never returns.
-/// - Keys are independent (Herlihy and Wing, 1990), so each is searched alone.
+/// - A transaction is one operation on all its keys, so a history that passes is strictly
+///   serializable. Keys that no transaction connects are independent (Herlihy and Wing, 1990), and
+///   are searched separately.
 /// - A value from one voter may be stale, but the key had it at some time before the answer. If
 ///   such a read finds no value, it counts like any other read.
 public final class Linearizability {
@@ -34,8 +39,8 @@ public final class Linearizability {
   /// @return a report of the first key without such an order; empty if there is none
   /// @throws IllegalArgumentException if two writes of a key have the same value
   public static Optional<String> violation(History history) {
-    for (Map.Entry<Key, List<ClientCall>> key : history.byKey().entrySet()) {
-      Optional<String> violation = violation(key.getKey(), key.getValue(), 0);
+    for (Map.Entry<Set<Key>, List<ClientCall>> group : history.byGroup().entrySet()) {
+      Optional<String> violation = violation(group.getKey(), group.getValue(), 0);
       if (violation.isPresent()) {
         return violation;
       }
@@ -43,11 +48,16 @@ public final class Linearizability {
     return Optional.empty();
   }
 
-  /// Checks one key, and names it in the report.
+  /// Checks one [group][History#byGroup] of keys, and names it in the report.
   ///
   /// @param clockErrorMillis the largest difference between the clocks of two nodes
-  public static Optional<String> violation(Key key, List<ClientCall> calls, long clockErrorMillis) {
-    return violation(calls, clockErrorMillis).map(v -> "key " + key + " is not linearizable: " + v);
+  public static Optional<String> violation(
+      Set<Key> keys, List<ClientCall> calls, long clockErrorMillis) {
+    String claim =
+        keys.size() == 1
+            ? "key " + keys.iterator().next() + " is not linearizable: "
+            : "keys " + keys + " are not strictly serializable: ";
+    return violation(calls, clockErrorMillis).map(claim::concat);
   }
 
   /// Checks one key whose values do not expire.
@@ -75,13 +85,30 @@ public final class Linearizability {
               .map(ClientCall::backdatedIfStale)
               .sorted(Comparator.comparingLong(call -> call.invoked().order()))
               .toList();
-      var search = new Search(dated, new KeyModel(clockErrorMillis), new Identities(calls));
+      Map<Key, List<ClientCall>> parts = partsByKey(calls);
+      Map<Key, Identities> identities = new LinkedHashMap<>();
+      for (Map.Entry<Key, List<ClientCall>> key : parts.entrySet()) {
+        identities.put(key.getKey(), new Identities(key.getValue()));
+      }
+      var search = new Search(dated, new StoreModel(new KeyModel(clockErrorMillis)), identities);
       return search.succeeds()
-          ? fallingFencingToken(calls)
+          ? parts.values().stream().flatMap(each -> fallingFencingToken(each).stream()).findFirst()
           : Optional.of(report(calls, search.longest()));
     } catch (Contradiction contradiction) {
       return Optional.of(contradiction.getMessage() + lines(calls));
     }
+  }
+
+  /// The calls and the operations of transactions by key, without those that were rolled back.
+  private static Map<Key, List<ClientCall>> partsByKey(List<ClientCall> calls) {
+    Map<Key, List<ClientCall>> parts = new LinkedHashMap<>();
+    for (ClientCall call : calls) {
+      call.keys().forEach(key -> parts.computeIfAbsent(key, _ -> new ArrayList<>()));
+      if (!call.isRolledBack()) {
+        call.parts().forEach(part -> part.keys().forEach(key -> parts.get(key).add(part)));
+      }
+    }
+    return parts;
   }
 
   /// The search has shown that the order of the versions is that of their writes.

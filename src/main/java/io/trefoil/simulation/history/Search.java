@@ -1,21 +1,23 @@
 package io.trefoil.simulation.history;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.operation.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.BinaryOperator;
 
-/// Searches an order of one key's calls that explains all answers. Each certain call takes effect
-/// at one time between its request and its answer. A change with an unknown outcome does so at any
-/// later time, or never.
+/// Searches an order of the calls on some keys that explains all answers. Each certain call takes
+/// effect at one time between its request and its answer. A change with an unknown outcome does so
+/// at any later time, or never.
 ///
-/// The search goes through configurations (the calls that took effect, and the key's state), and
+/// The search goes through configurations (the calls that took effect, and the keys' states), and
 /// visits none twice: Wing and Gong, Testing and Verifying Concurrent Objects, 1993, with the cache
 /// of Lowe, Testing for Linearizability, 2017. It continues the order with the most certain calls,
 /// and among those the one with the fewest unknown ones. Three shortcuts keep it exact:
@@ -29,8 +31,11 @@ final class Search {
 
   private final List<ClientCall> certain;
   private final List<ClientCall> unknown;
-  private final KeyModel model;
-  private final Identities identities;
+  private final StoreModel model;
+  private final Map<Key, Identities> identities;
+
+  /// The [ClientCall#versions] of each certain call.
+  private final List<Map<Key, Version>> versions;
 
   /// The sets of unknown changes with which each place was reached.
   private final Map<Place, List<BitSet>> seen = new LinkedHashMap<>();
@@ -39,23 +44,27 @@ final class Search {
       new PriorityQueue<>(
           Comparator.<Order>comparingInt(order -> -order.place.done.cardinality())
               .thenComparingInt(order -> order.used.cardinality()));
-  private Order longest =
-      new Order(new Place(new BitSet(), KeyState.NEVER_WRITTEN), new BitSet(), null, null);
+  private Order longest;
 
   /// @param done the certain calls that took effect
-  private record Place(BitSet done, KeyState state) {}
+  private record Place(BitSet done, Map<Key, KeyState> state) {}
 
   /// An order and one more call. Both are null in the empty order.
   ///
   /// @param used the unknown changes that took effect
   private record Order(Place place, BitSet used, Order before, ClientCall last) {}
 
-  /// @param calls those on one key, in the order of their requests
-  Search(List<ClientCall> calls, KeyModel model, Identities identities) {
+  /// @param calls in the order of their requests
+  /// @param identities for each of their keys
+  Search(List<ClientCall> calls, StoreModel model, Map<Key, Identities> identities) {
     this.certain = calls.stream().filter(ClientCall::isCertain).toList();
     this.unknown = calls.stream().filter(ClientCall::isUnknown).toList();
     this.model = model;
     this.identities = identities;
+    this.versions = certain.stream().map(ClientCall::versions).toList();
+    Map<Key, KeyState> empty = new LinkedHashMap<>();
+    identities.keySet().forEach(key -> empty.put(key, KeyState.NEVER_WRITTEN));
+    this.longest = new Order(new Place(new BitSet(), empty), new BitSet(), null, null);
   }
 
   /// Whether there is such an order.
@@ -85,9 +94,12 @@ final class Search {
 
     private final Order order;
     private final BitSet done;
-    private final KeyState state;
+    private final Map<Key, KeyState> state;
     private final List<Integer> open = new ArrayList<>();
-    private final Optional<Version> lowest;
+
+    /// For each key, the lowest version that an open call shows.
+    private final Map<Key, Version> lowest = new LinkedHashMap<>();
+
     private long firstReturn = Long.MAX_VALUE;
 
     Frontier(Order order) {
@@ -96,10 +108,12 @@ final class Search {
       this.state = order.place.state;
       for (int i = done.nextClearBit(0); isInvoked(certain, i); i = done.nextClearBit(i + 1)) {
         open.add(i);
+        versions
+            .get(i)
+            .forEach(
+                (key, shown) -> lowest.merge(key, shown, BinaryOperator.minBy(Version::compareTo)));
         firstReturn = Math.min(firstReturn, certain.get(i).returned().orElseThrow().at().order());
       }
-      lowest =
-          open.stream().flatMap(i -> certain.get(i).version().stream()).min(Version::compareTo);
     }
 
     private boolean isInvoked(List<ClientCall> calls, int index) {
@@ -107,7 +121,10 @@ final class Search {
     }
 
     void extend() {
-      open.removeIf(i -> certain.get(i).version().filter(this::isTooHigh).isPresent());
+      open.removeIf(
+          i ->
+              versions.get(i).entrySet().stream()
+                  .anyMatch(shown -> isTooHigh(shown.getKey(), shown.getValue())));
       for (int i : open) {
         if (model.after(certain.get(i), state).contains(state)) {
           offer(certain.get(i), new Place(with(done, i), state), order.used);
@@ -121,19 +138,28 @@ final class Search {
       }
     }
 
-    private boolean isTooHigh(Version version) {
-      return lowest.isPresent() && version.compareTo(lowest.get()) > 0;
+    private boolean isTooHigh(Key key, Version version) {
+      return version.compareTo(lowest.getOrDefault(key, version)) > 0;
     }
 
     private void follow(ClientCall call, BitSet nowDone, BitSet used) {
-      if (call.isUnknown() && lowest.equals(Optional.of(state.version()))) {
-        return;
-      }
-      for (KeyState next : model.after(call, state)) {
-        if (!isTooHigh(next.version()) && !identities.losesNeededValue(state, next)) {
+      for (Map<Key, KeyState> next : model.after(call, state)) {
+        if (call.keys().stream().noneMatch(key -> isDeadEnd(call, key, next.get(key)))) {
           offer(call, new Place(nowDone, next), used);
         }
       }
+    }
+
+    /// Whether a call takes from a key what another call still has to show.
+    private boolean isDeadEnd(ClientCall call, Key key, KeyState next) {
+      KeyState before = state.get(key);
+      boolean passesVersion =
+          isTooHigh(key, next.version())
+              || before.version().equals(lowest.get(key)) && !next.equals(before);
+      // A transaction may itself be the call that shows the value.
+      boolean mayShowValue = call.isCertain() && call.operation() instanceof Operation.Transaction;
+      return call.isUnknown() && passesVersion
+          || !mayShowValue && identities.get(key).losesNeededValue(before, next);
     }
 
     private void offer(ClientCall call, Place place, BitSet used) {

@@ -7,7 +7,9 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.redis.program.Program;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -29,6 +31,12 @@ final class Wording {
       case Operation.Expire(var key, var condition) -> "expire " + key + of(condition);
       case Operation.Call call -> of(Program.decode(call.program())) + of(call.condition());
       case Operation.Inspect(var key) -> "inspect " + key;
+      case Operation.Check(var key, var condition) -> "check " + key + of(condition);
+      case OperationList list ->
+          list.operations().stream()
+              .map(each -> of(each.operation()))
+              .collect(joining("; ", "[", "]"));
+      case Operation.Transaction _, TransactionStep _ -> operation.toString();
     };
   }
 
@@ -49,6 +57,8 @@ final class Wording {
       case Outcome.Refused(var current) ->
           "refused, it holds " + current.map(Version::tag).orElse("nothing");
       case Outcome.Invalid(var cause) -> "invalid: " + cause;
+      case Outcome.Transacted(var parts, _) ->
+          parts.stream().map(Wording::of).collect(joining("; ", "[", "]"));
       case Outcome.NotDone(var reason) -> "not done: " + reason;
       case Outcome.Unknown(var reason) -> "unknown: " + reason;
     };

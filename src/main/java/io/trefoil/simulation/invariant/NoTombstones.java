@@ -2,6 +2,7 @@ package io.trefoil.simulation.invariant;
 
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.IdempotencyRow;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.node.Node;
 import io.trefoil.simulation.world.Host;
@@ -9,8 +10,9 @@ import io.trefoil.simulation.world.World;
 import java.util.stream.IntStream;
 
 /// At rest a key without a value finally uses no space: its tombstone, its expired value and its
-/// promises are removed, and so are the rows of all idempotency tables. Those with a timestamp from
-/// a clock that was ahead may stay until that time has come, as their node knows the time.
+/// promises are removed, and so are the rows of all idempotency tables and the locks of
+/// transactions. Those with a timestamp from a clock that was ahead may stay until that time has
+/// come, as their node knows the time.
 final class NoTombstones {
 
   private final AtRest cluster;
@@ -43,6 +45,13 @@ final class NoTombstones {
     boolean isRow = register.record().filter(IdempotencyRow::isRow).isPresent();
     DedupState dedupState = register.dedupState();
     long untilMillis = Math.max(register.lastMillis(), dedupState.outcomesUntilMillis());
-    return isEmpty && (isRow || millis <= wallMillis) && untilMillis <= wallMillis + keptMillis;
+    boolean isLocked =
+        register
+            .record()
+            .flatMap(Record::lock)
+            .filter(lock -> lock.version().millis() <= wallMillis)
+            .isPresent();
+    return isLocked
+        || isEmpty && (isRow || millis <= wallMillis) && untilMillis <= wallMillis + keptMillis;
   }
 }

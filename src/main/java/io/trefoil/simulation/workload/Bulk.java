@@ -7,6 +7,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.simulation.world.Host;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,8 +128,12 @@ public final class Bulk implements Workload {
     return switch (operation) {
       case Operation.Put(var _, var value, var _) -> Optional.of(value);
       case Operation.Delete _ -> Optional.empty();
-      case Operation.Add _, Operation.Call _ ->
-          throw new IllegalArgumentException("a bulk has no adds or calls");
+      case Operation.Add _,
+          Operation.Call _,
+          Operation.Check _,
+          Operation.Transaction _,
+          TransactionStep _ ->
+          throw new IllegalArgumentException("a bulk has no adds, calls or transactions");
       case Operation.Expire _, Operation.Get _, Operation.Inspect _ -> before;
     };
   }

@@ -6,6 +6,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.history.ClientCall;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class RegisterMix implements Workload {
   private Optional<Key> last = Optional.empty();
   private int values;
   private int busy;
+  private int extraKeys;
 
   /// The size of the workload.
   ///
@@ -193,6 +195,12 @@ public final class RegisterMix implements Workload {
     return key;
   }
 
+  /// Like [#newKey], but the key does not count among those of the [Shape].
+  Key extraKey() {
+    extraKeys++;
+    return newKey();
+  }
+
   /// Sends an operation, perhaps with a time to live.
   ///
   /// @param isRetried whether a change has an Idempotency-Key. Clients of Redis have none
@@ -208,19 +216,21 @@ public final class RegisterMix implements Workload {
                 .flatMap(ClientCall::versionIn)
                 .ifPresent(version -> seen.put(operation.key(), version));
     long ttlMillis = ttlMillis(operation, clients.random());
-    if (isRetried && operation instanceof Operation.BuiltIn) {
+    if (isRetried
+        && (operation instanceof Operation.BuiltIn
+            || operation instanceof OperationList list && list.mayWrite())) {
       clients.askUntilKnown(client, operation, ttlMillis, learn.andThen(then));
     } else {
       clients.ask(client, operation, ttlMillis, learn.andThen(then));
     }
   }
 
-  private long ttlMillis(Operation operation, RandomGenerator random) {
+  long ttlMillis(Operation operation, RandomGenerator random) {
     boolean expires =
         switch (operation) {
           case Operation.Put _, Operation.Add _ -> happens(shape.expiring(), random);
           case Operation.Expire _ -> shape.expiring() > 0 && random.nextBoolean();
-          case Operation.Get _, Operation.Inspect _, Operation.Call _, Operation.Delete _ -> false;
+          case Operation _ -> false;
         };
     return expires ? random.nextLong(1, MAX_TTL_MILLIS) : 0;
   }
@@ -231,7 +241,7 @@ public final class RegisterMix implements Workload {
 
   private Optional<Key> choose(RandomGenerator random) {
     current.removeIf(key -> used.get(key) >= shape.operations());
-    while (current.size() < shape.keysAtOnce() && used.size() < shape.keys()) {
+    while (current.size() < shape.keysAtOnce() && used.size() < shape.keys() + extraKeys) {
       current.add(newKey());
     }
     if (current.isEmpty()) {
@@ -275,9 +285,10 @@ public final class RegisterMix implements Workload {
         key, random.nextInt(-MAX_ADDED, MAX_ADDED), ANY_DIGITS, new Condition.Always());
   }
 
-  /// An add that is likely to overflow, to be too large, or to be refused.
-  private Operation unusualAdd(Key key, RandomGenerator random) {
-    return switch (random.nextInt(3)) {
+  /// An add that is likely to overflow, to be too large, to be out of bounds, or to be refused.
+  Operation unusualAdd(Key key, RandomGenerator random) {
+    return switch (random.nextInt(4)) {
+      case 2 -> new Operation.Add(key, 1, ANY_DIGITS, new Condition.Always(), 0, MAX_ADDED);
       case 0 -> new Operation.Add(key, Long.MAX_VALUE, ANY_DIGITS, new Condition.Always());
       case 1 -> new Operation.Add(key, 1, FEW_DIGITS, new Condition.Always());
       default -> new Operation.Add(key, 1, ANY_DIGITS, lastSeen(key));
@@ -285,12 +296,12 @@ public final class RegisterMix implements Workload {
   }
 
   /// Three of four values are numbers.
-  private Operation put(Key key, Condition condition) {
+  Operation put(Key key, Condition condition) {
     String text = ++values % 4 == 0 ? "v" + values : values + "00000";
     return new Operation.Put(key, Values.of(text), condition);
   }
 
-  private Condition lastSeen(Key key) {
+  Condition lastSeen(Key key) {
     Version version = seen.get(key);
     return version == null ? new Condition.Present() : new Condition.VersionIn(List.of(version));
   }

@@ -104,6 +104,7 @@ public final class Trace implements Observer {
       case Outcome.NotDone _ -> 5;
       case Outcome.Unknown _ -> 6;
       case Outcome.Listed _ -> 7;
+      case Outcome.Transacted _ -> 8;
     };
   }
 

@@ -147,7 +147,7 @@ final class CommitThread {
 
   private static int valueBytes(Write write) {
     return write instanceof Write.OfRegister(RegisterWrite.Changed(_, _, _, var register, _))
-        ? register.valueBytes()
+        ? register.payloadBytes()
         : 0;
   }
 

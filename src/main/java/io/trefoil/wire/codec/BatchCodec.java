@@ -9,6 +9,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
@@ -35,6 +36,7 @@ final class BatchCodec {
       encode(out, RegisterProto.Submit.CHANGES_FIELD_NUMBER, change);
     }
     out.bool(RegisterProto.Submit.HAS_READS_FIELD_NUMBER, batch.hasReads());
+    out.uint32(RegisterProto.Submit.LANE_FIELD_NUMBER, TransactionCodec.numberOf(batch.lane()));
     out.end(message);
   }
 
@@ -47,7 +49,8 @@ final class BatchCodec {
         timeout(in.varint(RegisterProto.Submit.TIMEOUT_MILLIS_FIELD_NUMBER)),
         ModelCodec.millis(in.varint(RegisterProto.Submit.UNTIL_MILLIS_FIELD_NUMBER)),
         in.repeated(RegisterProto.Submit.CHANGES_FIELD_NUMBER, change -> request(change, key)),
-        in.bool(RegisterProto.Submit.HAS_READS_FIELD_NUMBER));
+        in.bool(RegisterProto.Submit.HAS_READS_FIELD_NUMBER),
+        TransactionCodec.lane(in.uint32(RegisterProto.Submit.LANE_FIELD_NUMBER)));
   }
 
   private static long timeout(long millis) throws UndecodableException {
@@ -68,6 +71,8 @@ final class BatchCodec {
     out.bool(ModelProto.Change.NAMES_CONDITION_FIELD_NUMBER, request.namesCondition());
     if (change instanceof Operation.Call call) {
       out.bytes(ModelProto.Change.CALL_FIELD_NUMBER, call.program());
+    } else if (change instanceof TransactionStep step) {
+      TransactionCodec.encode(out, step);
     }
     out.end(message);
   }
@@ -79,10 +84,13 @@ final class BatchCodec {
     long timeoutMillis = timeout(in.varint(ModelProto.Change.TIMEOUT_MILLIS_FIELD_NUMBER));
     long ttlMillis = ModelCodec.millis(in.varint(ModelProto.Change.TTL_MILLIS_FIELD_NUMBER));
     boolean namesCondition = in.bool(ModelProto.Change.NAMES_CONDITION_FIELD_NUMBER);
-    Operation.Change change =
+    Optional<Operation.Change> ofClient =
         in.has(ModelProto.Change.CALL_FIELD_NUMBER)
-            ? new Operation.Call(key, in.bytes(ModelProto.Change.CALL_FIELD_NUMBER), condition)
-            : builtIn.orElseThrow(UndecodableException::newer).apply(condition);
+            ? Optional.of(
+                new Operation.Call(key, in.bytes(ModelProto.Change.CALL_FIELD_NUMBER), condition))
+            : builtIn.map(function -> function.apply(condition));
+    Operation.Change change =
+        TransactionCodec.step(in, key).or(() -> ofClient).orElseThrow(UndecodableException::newer);
     // Only the coordinator waits for more than a quorum.
     return new Request(
         change, Request.Ack.QUORUM, idempotency, ttlMillis, timeoutMillis, namesCondition);
@@ -98,6 +106,9 @@ final class BatchCodec {
         int message = out.begin(ModelProto.Change.ADD_FIELD_NUMBER);
         out.signed(ModelProto.Change.Add.AMOUNT_FIELD_NUMBER, add.amount());
         out.uint32(ModelProto.Change.Add.MAX_BYTES_FIELD_NUMBER, add.maxBytes());
+        out.varint(ModelProto.Change.Add.MIN_ABOVE_LOWEST_FIELD_NUMBER, add.min() - Long.MIN_VALUE);
+        out.varint(
+            ModelProto.Change.Add.MAX_BELOW_HIGHEST_FIELD_NUMBER, Long.MAX_VALUE - add.max());
         out.end(message);
       }
     }
@@ -116,7 +127,12 @@ final class BatchCodec {
       case ModelProto.Change.ADD_FIELD_NUMBER -> {
         long amount = function.sint64(ModelProto.Change.Add.AMOUNT_FIELD_NUMBER);
         int maxBytes = function.uint32(ModelProto.Change.Add.MAX_BYTES_FIELD_NUMBER);
-        yield Optional.of(condition -> new Operation.Add(key, amount, maxBytes, condition));
+        long min =
+            Long.MIN_VALUE + function.varint(ModelProto.Change.Add.MIN_ABOVE_LOWEST_FIELD_NUMBER);
+        long max =
+            Long.MAX_VALUE - function.varint(ModelProto.Change.Add.MAX_BELOW_HIGHEST_FIELD_NUMBER);
+        yield Optional.of(
+            condition -> new Operation.Add(key, amount, maxBytes, condition, min, max));
       }
       case ModelProto.Change.DELETE_FIELD_NUMBER ->
           Optional.of(condition -> new Operation.Delete(key, condition));
@@ -176,6 +192,8 @@ final class BatchCodec {
     DedupStateCodec.encodeResults(
         out, RegisterProto.Applied.RESULTS_FIELD_NUMBER, applied.results(), ballot);
     RecordCodec.encode(out, RegisterProto.Applied.FOUND_FIELD_NUMBER, applied.found(), ballot);
+    DedupStateCodec.encodeOutcomes(
+        out, RegisterProto.Applied.RECALLED_FIELD_NUMBER, applied.recalled(), ballot);
     out.end(message);
   }
 
@@ -189,7 +207,8 @@ final class BatchCodec {
         ballot,
         acknowledgements,
         DedupStateCodec.results(in, RegisterProto.Applied.RESULTS_FIELD_NUMBER, ballot),
-        RecordCodec.record(in, RegisterProto.Applied.FOUND_FIELD_NUMBER, ballot));
+        RecordCodec.record(in, RegisterProto.Applied.FOUND_FIELD_NUMBER, ballot),
+        DedupStateCodec.outcomes(in, RegisterProto.Applied.RECALLED_FIELD_NUMBER, ballot));
   }
 
   static void encode(ProtoWriter out, int field, Delayed delayed) {

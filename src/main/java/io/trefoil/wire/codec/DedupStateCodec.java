@@ -7,9 +7,11 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -52,6 +54,7 @@ final class DedupStateCodec {
     out.varint(ModelProto.Receipt.UNTIL_MILLIS_FIELD_NUMBER, receipt.untilMillis());
     encodeResults(out, ModelProto.Receipt.RESULTS_FIELD_NUMBER, receipt.results(), ballot);
     out.uint32s(ModelProto.Receipt.KINDS_FIELD_NUMBER, receipt.kinds(), ModelCodec::numberOf);
+    out.uint32(ModelProto.Receipt.LANE_FIELD_NUMBER, TransactionCodec.numberOf(receipt.lane()));
     out.end(message);
   }
 
@@ -66,7 +69,8 @@ final class DedupStateCodec {
     for (int i = 0; i < kinds.length; i++) {
       kinds[i] = ModelCodec.operationKind(numbers[i]);
     }
-    return new Receipt(coordinator, batch, untilMillis, results, List.of(kinds));
+    Lane lane = TransactionCodec.lane(in.uint32(ModelProto.Receipt.LANE_FIELD_NUMBER));
+    return new Receipt(coordinator, lane, batch, untilMillis, results, List.of(kinds));
   }
 
   static void encodeOutcomes(
@@ -92,7 +96,8 @@ final class DedupStateCodec {
     long untilMillis =
         ModelCodec.millis(in.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER));
     unless(idempotency != 0 && untilMillis != 0, "idempotency");
-    ChangeResult result = result(in.message(ModelProto.StoredOutcome.RESULT_FIELD_NUMBER), ballot);
+    ChangeResult result =
+        result(in.message(ModelProto.StoredOutcome.RESULT_FIELD_NUMBER), ballot, true);
     return new StoredOutcome(idempotency, fingerprint, untilMillis, result);
   }
 
@@ -104,7 +109,7 @@ final class DedupStateCodec {
 
   static List<ChangeResult> results(ProtoReader in, int field, Ballot ballot)
       throws UndecodableException {
-    return in.repeated(field, each -> result(each, ballot));
+    return in.repeated(field, each -> result(each, ballot, false));
   }
 
   private static void encode(ProtoWriter out, int field, ChangeResult result, Ballot ballot) {
@@ -124,20 +129,38 @@ final class DedupStateCodec {
         out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_REFUSED_VALUE);
         current.ifPresent(version -> encodeVersion(out, version.ballot(), ballot));
       }
+      case ChangeResult.Read(var record) -> {
+        out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_READ_VALUE);
+        record.ifPresent(
+            read -> TransactionCodec.encode(out, ModelProto.ChangeResult.READ_FIELD_NUMBER, read));
+      }
+      case ChangeResult.Transacted(var parts) -> {
+        out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, Kind.KIND_TRANSACTED_VALUE);
+        encodeResults(out, ModelProto.ChangeResult.PARTS_FIELD_NUMBER, parts, ballot);
+      }
       case ChangeResult.Invalid(Cause cause) ->
           out.varint(ModelProto.ChangeResult.KIND_FIELD_NUMBER, numberOf(cause));
     }
     out.end(message);
   }
 
-  private static ChangeResult result(ProtoReader in, Ballot ballot) throws UndecodableException {
+  /// @param mayHaveParts false inside another result, so that a hostile packet cannot nest them
+  ///   deeply
+  private static ChangeResult result(ProtoReader in, Ballot ballot, boolean mayHaveParts)
+      throws UndecodableException {
     int kind = in.uint32(ModelProto.ChangeResult.KIND_FIELD_NUMBER);
     Optional<Version> version = version(in, ballot);
     Optional<Value> reply =
         in.optional(
             ModelProto.ChangeResult.REPLY_FIELD_NUMBER,
             value -> ModelCodec.value(value, Operation.Call.MAX_BYTES));
+    Optional<Record> read =
+        in.optional(ModelProto.ChangeResult.READ_FIELD_NUMBER, TransactionCodec::plainRecord);
+    unless(mayHaveParts || !in.has(ModelProto.ChangeResult.PARTS_FIELD_NUMBER), "result");
+    List<ChangeResult> parts = results(in, ModelProto.ChangeResult.PARTS_FIELD_NUMBER, ballot);
     return switch (kind) {
+      case Kind.KIND_READ_VALUE -> new ChangeResult.Read(read);
+      case Kind.KIND_TRANSACTED_VALUE -> new ChangeResult.Transacted(parts);
       case Kind.KIND_WRITTEN_VALUE ->
           new ChangeResult.Written(version.orElseThrow(() -> because("result")), reply);
       case Kind.KIND_KEPT_VALUE ->
@@ -151,6 +174,8 @@ final class DedupStateCodec {
     return switch (cause) {
       case NOT_A_NUMBER -> Kind.KIND_NOT_A_NUMBER_VALUE;
       case OVERFLOW -> Kind.KIND_OVERFLOW_VALUE;
+      case OUT_OF_BOUNDS -> Kind.KIND_OUT_OF_BOUNDS_VALUE;
+      case TRANSACTION_TOO_LARGE -> Kind.KIND_TRANSACTION_TOO_LARGE_VALUE;
       case TOO_LARGE -> Kind.KIND_TOO_LARGE_VALUE;
       case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE;
       case RESERVED_KEY -> Kind.KIND_RESERVED_KEY_VALUE;
@@ -166,6 +191,8 @@ final class DedupStateCodec {
     return switch (kind) {
       case Kind.KIND_NOT_A_NUMBER_VALUE -> Cause.NOT_A_NUMBER;
       case Kind.KIND_OVERFLOW_VALUE -> Cause.OVERFLOW;
+      case Kind.KIND_OUT_OF_BOUNDS_VALUE -> Cause.OUT_OF_BOUNDS;
+      case Kind.KIND_TRANSACTION_TOO_LARGE_VALUE -> Cause.TRANSACTION_TOO_LARGE;
       case Kind.KIND_TOO_LARGE_VALUE -> Cause.TOO_LARGE;
       case Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE -> Cause.IDEMPOTENCY_KEY_REUSED;
       case Kind.KIND_RESERVED_KEY_VALUE -> Cause.RESERVED_KEY;

@@ -202,6 +202,10 @@ public final class ModelCodec {
       case DELETE -> ModelProto.OperationKind.OPERATION_KIND_DELETE_VALUE;
       case ADD -> ModelProto.OperationKind.OPERATION_KIND_ADD_VALUE;
       case CALL -> ModelProto.OperationKind.OPERATION_KIND_CALL_VALUE;
+      case TRANSACTION -> ModelProto.OperationKind.OPERATION_KIND_TRANSACTION_VALUE;
+      case LOCK -> ModelProto.OperationKind.OPERATION_KIND_LOCK_VALUE;
+      case COMMIT -> ModelProto.OperationKind.OPERATION_KIND_COMMIT_VALUE;
+      case RELEASE -> ModelProto.OperationKind.OPERATION_KIND_RELEASE_VALUE;
       case EXPIRE -> ModelProto.OperationKind.OPERATION_KIND_EXPIRE_VALUE;
       case INSPECT -> ModelProto.OperationKind.OPERATION_KIND_INSPECT_VALUE;
       case REPAIR -> ModelProto.OperationKind.OPERATION_KIND_REPAIR_VALUE;
@@ -217,6 +221,10 @@ public final class ModelCodec {
       case ModelProto.OperationKind.OPERATION_KIND_DELETE_VALUE -> OperationKind.DELETE;
       case ModelProto.OperationKind.OPERATION_KIND_ADD_VALUE -> OperationKind.ADD;
       case ModelProto.OperationKind.OPERATION_KIND_CALL_VALUE -> OperationKind.CALL;
+      case ModelProto.OperationKind.OPERATION_KIND_TRANSACTION_VALUE -> OperationKind.TRANSACTION;
+      case ModelProto.OperationKind.OPERATION_KIND_LOCK_VALUE -> OperationKind.LOCK;
+      case ModelProto.OperationKind.OPERATION_KIND_COMMIT_VALUE -> OperationKind.COMMIT;
+      case ModelProto.OperationKind.OPERATION_KIND_RELEASE_VALUE -> OperationKind.RELEASE;
       case ModelProto.OperationKind.OPERATION_KIND_EXPIRE_VALUE -> OperationKind.EXPIRE;
       case ModelProto.OperationKind.OPERATION_KIND_INSPECT_VALUE -> OperationKind.INSPECT;
       case ModelProto.OperationKind.OPERATION_KIND_REPAIR_VALUE -> OperationKind.REPAIR;

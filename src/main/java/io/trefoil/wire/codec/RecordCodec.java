@@ -4,6 +4,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
@@ -54,6 +55,9 @@ public final class RecordCodec {
     if (record.base().isPresent()) {
       ModelCodec.encode(out, ModelProto.Record.BASE_FIELD_NUMBER, record.base().get().ballot());
     }
+    if (record.lock().isPresent()) {
+      TransactionCodec.encode(out, ModelProto.Record.LOCK_FIELD_NUMBER, record.lock().get());
+    }
     out.end(message);
   }
 
@@ -80,7 +84,10 @@ public final class RecordCodec {
         DedupStateCodec.dedupState(
             in.message(ModelProto.Record.DEDUP_STATE_FIELD_NUMBER), accepted);
     Optional<Version> base = in.optional(ModelProto.Record.BASE_FIELD_NUMBER, ModelCodec::version);
-    var record = new Record(version.orElse(new Version(accepted)), value, expiresAtMillis, base);
+    Optional<KeyLock> lock =
+        in.optional(ModelProto.Record.LOCK_FIELD_NUMBER, TransactionCodec::lock);
+    var record =
+        new Record(version.orElse(new Version(accepted)), value, expiresAtMillis, base, lock);
     return Register.accepting(accepted, record, dedupState);
   }
 

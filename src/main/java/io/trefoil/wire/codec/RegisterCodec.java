@@ -6,6 +6,8 @@ import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.ACCEPT_FIELD_N
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.APPLIED_FIELD_NUMBER;
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.DECLINED_FIELD_NUMBER;
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.DELAYED_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.HEARTBEAT_FIELD_NUMBER;
+import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.INQUIRE_FIELD_NUMBER;
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.OUTBID_FIELD_NUMBER;
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.PREPARE_FIELD_NUMBER;
 import static io.trefoil.wire.proto.RegisterProto.RegisterMessage.PROMISED_FIELD_NUMBER;
@@ -70,6 +72,10 @@ public final class RegisterCodec {
       case Recall recall -> ProposalCodec.encode(out, RECALL_FIELD_NUMBER, recall);
       case Recalled recalled -> ProposalCodec.encode(out, RECALLED_FIELD_NUMBER, recalled);
       case Delayed delayed -> BatchCodec.encode(out, DELAYED_FIELD_NUMBER, delayed);
+      case RegisterMessage.Inquire inquiry ->
+          TransactionCodec.encode(out, INQUIRE_FIELD_NUMBER, inquiry);
+      case RegisterMessage.Heartbeat heartbeat ->
+          TransactionCodec.encode(out, HEARTBEAT_FIELD_NUMBER, heartbeat);
     }
   }
 
@@ -77,7 +83,7 @@ public final class RegisterCodec {
   ///
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static RegisterMessage decode(ProtoReader in) throws UndecodableException {
-    int field = in.oneof(READ_FIELD_NUMBER, DELAYED_FIELD_NUMBER);
+    int field = in.oneof(READ_FIELD_NUMBER, HEARTBEAT_FIELD_NUMBER);
     return switch (field) {
       case READ_FIELD_NUMBER -> read(in.message(field));
       case REPORTED_FIELD_NUMBER -> reported(in.message(field));
@@ -96,6 +102,8 @@ public final class RegisterCodec {
       case RECALL_FIELD_NUMBER -> ProposalCodec.recall(in.message(field));
       case RECALLED_FIELD_NUMBER -> ProposalCodec.recalled(in.message(field));
       case DELAYED_FIELD_NUMBER -> BatchCodec.delayed(in.message(field));
+      case INQUIRE_FIELD_NUMBER -> TransactionCodec.inquire(in.message(field));
+      case HEARTBEAT_FIELD_NUMBER -> TransactionCodec.heartbeat(in.message(field));
       default -> throw UndecodableException.newer();
     };
   }
@@ -157,6 +165,7 @@ public final class RegisterCodec {
     RecordCodec.encode(
         out, RegisterProto.Reported.RECORD_FIELD_NUMBER, reported.record(), reported.accepted());
     out.bool(RegisterProto.Reported.IS_CHOSEN_FIELD_NUMBER, reported.isChosen());
+    out.varint(RegisterProto.Reported.REMOVALS_FIELD_NUMBER, reported.removals());
     out.end(message);
   }
 
@@ -167,7 +176,8 @@ public final class RegisterCodec {
         roundId,
         accepted,
         RecordCodec.record(in, RegisterProto.Reported.RECORD_FIELD_NUMBER, accepted),
-        in.bool(RegisterProto.Reported.IS_CHOSEN_FIELD_NUMBER));
+        in.bool(RegisterProto.Reported.IS_CHOSEN_FIELD_NUMBER),
+        in.varint(RegisterProto.Reported.REMOVALS_FIELD_NUMBER));
   }
 
   private static void encode(ProtoWriter out, int field, Accepted accepted) {

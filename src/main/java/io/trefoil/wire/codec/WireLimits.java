@@ -18,8 +18,9 @@ public final class WireLimits {
   /// The longest value, in bytes.
   public static final int VALUE_BYTES = Value.MAX_BYTES;
 
-  /// The longest packet: a value, the replies in its dedup state, and room for all else.
-  public static final int PACKET_BYTES = 4 << 20;
+  /// The longest packet: a value, a transaction's decision, the replies in its dedup state, and
+  /// room for all else.
+  public static final int PACKET_BYTES = 8 << 20;
 
   /// The longest packet that holds only map messages: many times the map of ten thousand nodes.
   public static final int MAP_PACKET_BYTES = 16 << 20;

@@ -21,6 +21,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.Pacer;
@@ -47,15 +48,17 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/// One random history of one key: four nodes, three of which vote, with every message lost, doubled
-/// and reordered at will, disks that sync late, crashes that lose what was not synced, clocks that
-/// differ. Far denser in bad luck than a simulated cluster, and far faster, because nothing else
-/// runs.
+/// One random history of one key, or of three with transactions: four nodes, three of which vote,
+/// with every message lost, doubled and reordered at will, disks that sync late, crashes that lose
+/// what was not synced, clocks that differ. Far denser in bad luck than a simulated cluster, and
+/// far faster, because nothing else runs.
 final class Turmoil
     extends MachineNetwork<RegisterMessage, RegisterAlarm, RegisterWrite, RegisterMachine> {
 
   private static final Key KEY = new Key("k");
+  private static final List<Key> KEYS = List.of(KEY, new Key("l"), new Key("m"));
   private static final int OPERATIONS = 9;
   private static final Duration IDEMPOTENCY = Duration.ofSeconds(10);
   private static final int MAX_PULSES = 20;
@@ -129,6 +132,7 @@ final class Turmoil
   private int losses = 8;
 
   private boolean isRepeating;
+  private boolean hasTransactions;
 
   private boolean hasPulsed;
 
@@ -158,6 +162,15 @@ final class Turmoil
       turmoil.fillDedupState();
     }
     turmoil.sites.forEach(Site::start);
+    return turmoil;
+  }
+
+  /// The same, with transactions among the operations. They need many more messages, so time passes
+  /// less often while packets are under way.
+  static Turmoil transacting(long seed, Set<Rule> rules, boolean moves) {
+    Turmoil turmoil = repeating(seed, rules, moves);
+    turmoil.hasTransactions = true;
+    turmoil.freezes++;
     return turmoil;
   }
 
@@ -209,7 +222,8 @@ final class Turmoil
       move(site);
     } else if (dice < (moves ? 330 : 250)) {
       site.syncSome();
-    } else if (dice < (moves ? 400 : 330) || packets.isEmpty() && !site.isWriting()) {
+    } else if (dice < (moves ? 400 : 330) - (hasTransactions ? 60 : 0)
+        || packets.isEmpty() && !site.isWriting()) {
       advanceUntilSomethingNew();
     } else if (packets.isEmpty()) {
       site.syncSome();
@@ -234,14 +248,39 @@ final class Turmoil
   }
 
   private Operation operation() {
+    if (!hasTransactions) {
+      return operation(KEY);
+    }
+    return switch (random.nextInt(5)) {
+      case 0 -> operation(anyKey());
+      case 1 -> new OperationList(KEYS.stream().map(RegisterScript::get).toList());
+      default ->
+          new OperationList(Stream.generate(() -> Request.of(part(anyKey()))).limit(3).toList());
+    };
+  }
+
+  private Key anyKey() {
+    return KEYS.get(random.nextInt(KEYS.size()));
+  }
+
+  private Operation part(Key key) {
+    return switch (random.nextInt(6)) {
+      case 0 -> operation(key);
+      case 1 -> new Operation.Delete(key, new Condition.Always());
+      case 2 -> new Operation.Get(key, Consistency.LINEARIZABLE);
+      default -> new Operation.Add(key, random.nextInt(1_000), 20, new Condition.Always());
+    };
+  }
+
+  private Operation operation(Key key) {
     return switch (random.nextInt(moves ? 12 : 10)) {
-      case 0, 1, 2 -> new Operation.Put(KEY, value(), new Condition.Always());
-      case 3, 4, 5 -> new Operation.Get(KEY, Consistency.LINEARIZABLE);
-      case 6, 10, 11 -> new Operation.Delete(KEY, new Condition.Present());
-      case 7 -> new Operation.Put(KEY, value(), new Condition.Absent());
+      case 0, 1, 2 -> new Operation.Put(key, value(), new Condition.Always());
+      case 3, 4, 5 -> new Operation.Get(key, Consistency.LINEARIZABLE);
+      case 6, 10, 11 -> new Operation.Delete(key, new Condition.Present());
+      case 7 -> new Operation.Put(key, value(), new Condition.Absent());
       default ->
           new Operation.Put(
-              KEY,
+              key,
               value(),
               versions.isEmpty()
                   ? new Condition.Present()
@@ -255,7 +294,7 @@ final class Turmoil
   }
 
   private Value value() {
-    return Value.of(("v" + ++values).getBytes(StandardCharsets.UTF_8));
+    return Value.of((++values + "00000").getBytes(StandardCharsets.UTF_8));
   }
 
   private void crashOrStart(Site site) {
@@ -357,7 +396,9 @@ final class Turmoil
       if (machine.isPresent()) {
         Operation operation = operation();
         long call = history.invoke(left--, (int) id.bits(), operation, nanos);
-        boolean isRead = operation instanceof Operation.Get;
+        boolean isRead =
+            operation instanceof Operation.Get
+                || operation instanceof OperationList list && !list.mayWrite();
         if (isRead || !isRepeating || random.nextBoolean()) {
           ask(call, requestOf(call, operation, 0));
         } else {
@@ -402,6 +443,7 @@ final class Turmoil
         case Outcome.Found(var record, _) -> record.map(Record::version).ifPresent(versions::add);
         case Outcome.Refused(var version) -> version.ifPresent(versions::add);
         case Outcome.Inspected _,
+            Outcome.Transacted _,
             Outcome.Listed _,
             Outcome.Unchanged _,
             Outcome.Invalid _,

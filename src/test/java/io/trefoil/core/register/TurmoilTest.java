@@ -86,4 +86,37 @@ class TurmoilTest {
             .mapToObj(seed -> Turmoil.repeating(seed, others, false).run())
             .anyMatch(history -> Linearizability.violation(history).isPresent()));
   }
+
+  @Test
+  void everyHistoryWithTransactionsIsStrictlySerializable() {
+    int histories = HISTORIES / 10;
+    long committed =
+        LongStream.range(Seeds.any(), Seeds.any() + histories)
+            .parallel()
+            .map(
+                seed -> {
+                  History history = Turmoil.transacting(seed, Rule.ALL, seed % 2 == 1).run();
+                  assertEquals(
+                      Optional.empty(), Linearizability.violation(history), () -> "seed " + seed);
+                  return history.calls().stream()
+                      .filter(
+                          call ->
+                              call.outcome().orElse(null) instanceof Outcome.Transacted done
+                                  && done.isCommitted())
+                      .count();
+                })
+            .sum();
+    System.out.printf("%d histories, %d committed transactions%n", histories, committed);
+    assertTrue(committed > 2L * histories, "enough transactions commit");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WAIT_FOR_LOCKS", "MATCH_LOCKS", "KEEP_DECISIONS", "READ_TWICE"})
+  void theCheckNoticesHalfATransaction(Rule rule) {
+    Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
+    assertTrue(
+        LongStream.range(0, 3_000)
+            .mapToObj(seed -> Turmoil.transacting(seed, others, false).run())
+            .anyMatch(history -> Linearizability.violation(history).isPresent()));
+  }
 }

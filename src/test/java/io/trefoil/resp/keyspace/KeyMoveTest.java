@@ -17,7 +17,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.redis.CommandException;
 import io.trefoil.resp.ErrorReplies;
-import io.trefoil.resp.Session;
+import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ class KeyMoveTest {
         request -> {
           Outcome next = outcomes[asked.size() % outcomes.length];
           asked.add(request);
-          return Uni.createFrom().item(Session.definite(next, true));
+          return Uni.createFrom().item(OutcomeProblems.definite(next, true));
         };
     try {
       return new KeyMove(store, FROM, TO).run().await().indefinitely().toString();

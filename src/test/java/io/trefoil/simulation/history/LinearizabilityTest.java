@@ -14,6 +14,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -287,7 +288,7 @@ class LinearizabilityTest {
     for (Consumer<History> call : calls) {
       call.accept(history);
     }
-    return Linearizability.violation(KEY, history.calls(), 50);
+    return Linearizability.violation(Set.of(KEY), history.calls(), 50);
   }
 
   private Consumer<History> found(long millis, String word) {

@@ -49,6 +49,8 @@ record RegisterWords(Names names) {
       case RegisterMessage.Applied m -> applied(m);
       case RegisterMessage.Delayed m -> "Delayed by " + m.waitMillis() + " ms";
       case RegisterMessage.Declined _ -> "Declined";
+      case RegisterMessage.Inquire m -> m.mustYield() ? "Inquire, and yield" : "Inquire";
+      case RegisterMessage.Heartbeat m -> m.isRunning() ? "Heartbeat" : "Heartbeat: ended";
     };
   }
 
@@ -68,6 +70,7 @@ record RegisterWords(Names names) {
       case Outcome.Refused(var current) ->
           "refused, there is " + current.map(names::version).orElse("no value");
       case Outcome.Unchanged _ -> "unchanged";
+      case Outcome.Transacted(_, boolean isCommitted) -> isCommitted ? "committed" : "refused";
       case Outcome.Invalid(var cause) -> "invalid, " + cause;
       case Outcome.NotDone(var reason) -> "not done, " + reason(reason);
       case Outcome.Unknown(var reason) -> "unknown, " + reason(reason);
@@ -79,6 +82,7 @@ record RegisterWords(Names names) {
       case Outcome.Reason.NoQuorum(var missing) -> "no quorum without " + names.nodes(missing);
       case Outcome.Reason.TimedOut() -> "timed out";
       case Outcome.Reason.Contended() -> "contended";
+      case Outcome.Reason.Locked() -> "locked";
       case Outcome.Reason.ClockOff() -> "a clock is off";
       case Outcome.Reason.NotReady _ -> "not ready";
       case Outcome.Reason.Late() -> "late";

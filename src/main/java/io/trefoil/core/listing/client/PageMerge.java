@@ -190,8 +190,8 @@ final class PageMerge {
   ///
   /// Two kinds of key are disputed although the voters agree. A value that has expired by this
   /// node's clock may be being renewed, or still be visible to a node with a slower clock, so a
-  /// read must decide. And a voter of an earlier release sends no size and media type, which a read
-  /// supplies.
+  /// read must decide. And a key without a summary is locked by a transaction, for which a read
+  /// waits.
   private Optional<ListedKey> listed(Key key, Map<NodeId, HeldKey> held, long wallMillis) {
     int partition = directory.partitionOf(key);
     ReplicaSet set = set(partition);

@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// A key's place in the index of what expires. Ordered by time, then by key.
 ///
-/// The index has two sections. The first has the values that expire. The second has *remains*,
-/// which no client sees: the tombstones of expired values, and the rows of idempotency tables.
-/// Remains can pile up, for example while a voter is down. In a section of their own, they do not
-/// delay the search for expired values.
+/// The index has two sections. The first has the values that expire, and the locked keys. The
+/// second has *remains*, which no client sees: the tombstones of expired values, and the rows of
+/// idempotency tables. Remains can pile up, for example while a voter is down. In a section of
+/// their own, they do not delay the search for expired values.
 ///
 /// @param atMillis milliseconds since 1970, above 0. For remains, [#REMAINS] is added
 public record Expiry(long atMillis, Key key) implements Comparable<Expiry> {

@@ -29,11 +29,16 @@ public record HeldKey(
     this(key, accepted, version, isDeleted, expiresAtMillis, Optional.empty());
   }
 
-  /// Describes a register, including a summary of its value.
+  /// Describes a register, including a summary of its value. A locked key may have been written by
+  /// a transaction that has already committed. So it gets no summary and does not count as deleted,
+  /// which makes a listing read it.
   ///
   /// @param stored must have a record, and come from [StoredRegister#withoutContent]
   public static HeldKey summarizing(StoredRegister stored) {
     HeldKey held = of(stored);
+    if (stored.register().record().flatMap(Record::lock).isPresent()) {
+      return new HeldKey(held.key, held.accepted, held.version, false, 0);
+    }
     Optional<ValueSummary> summary =
         stored
             .register()

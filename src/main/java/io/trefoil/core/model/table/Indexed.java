@@ -28,7 +28,7 @@ public record Indexed(Listed listed, long expiresAtMillis, int bytes) {
     /// It is deleted. The index has it until the deletion is known to be chosen, because a listing
     /// must weigh the tombstone against another voter's older value.
     UNTIL_CHOSEN,
-    /// It has a value.
+    /// It has a value, or a transaction may be giving it one.
     YES
   }
 
@@ -40,6 +40,10 @@ public record Indexed(Listed listed, long expiresAtMillis, int bytes) {
     Record record = register.record().get();
     long expiry = record.expiresAtMillis();
     int bytes = StoredRegister.bytesOf(register);
+    if (record.lock().isPresent()) {
+      // The sweep thus finds a lock whose transaction and proposer have both died.
+      return new Indexed(Listed.YES, record.lock().get().version().millis(), bytes);
+    }
     if (record.value().isPresent()) {
       return new Indexed(Listed.YES, expiry, bytes);
     }

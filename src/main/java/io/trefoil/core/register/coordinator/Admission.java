@@ -112,7 +112,7 @@ public final class Admission {
     }
 
     boolean isSetAside() {
-      return operation.isPresent() && operation.get().isSetAside;
+      return operation.isPresent() && operation.get().isSetAside();
     }
 
     long ageNanos(RegisterTurn turn) {
@@ -308,7 +308,12 @@ public final class Admission {
 
   private int weight(Call call) {
     int expected = call.returnsValue() ? readBytes.getOrDefault(call.source.client(), 0) : 0;
-    return AdaptiveLimit.weightOf(call.request.operation().valueBytes() + expected);
+    Operation operation = call.request.operation();
+    int keys =
+        operation instanceof Operation.Transaction transaction
+            ? Math.min(transaction.keys().size(), Coordinator.KEYS_AT_ONCE)
+            : 1;
+    return keys - 1 + AdaptiveLimit.weightOf(operation.valueBytes() + expected);
   }
 
   /// Moves a client's average an eighth of the way towards the size of its last read. A first large

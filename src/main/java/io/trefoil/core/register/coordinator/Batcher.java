@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
@@ -24,6 +25,7 @@ import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrips;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayDeque;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,10 +35,10 @@ import java.util.function.LongFunction;
 /// Sends this node's changes to their proposers, and retries until each change has a result or has
 /// timed out.
 ///
-/// Each key has at most one batch in flight. Operations that arrive meanwhile wait, and form the
-/// next batch. This keeps the changes of a key in order, and makes batches grow with the load. If
-/// the proposer stays silent, the same batch goes to the next voter, and finally to this node's own
-/// proposer.
+/// Each key has at most one batch in flight in each [Lane]. Operations that arrive meanwhile wait,
+/// and form the next batch. This keeps the changes of a key in order, and makes batches grow with
+/// the load. If the proposer stays silent, the same batch goes to the next voter, and finally to
+/// this node's own proposer.
 ///
 /// ## Why a retry never applies a change twice
 ///
@@ -65,7 +67,7 @@ public final class Batcher {
   private final RoundTrips trips;
   private final Proposer own;
   private final ProposerChoice choice;
-  private final Map<Key, KeyBatch> byKey = new LinkedHashMap<>();
+  private final Map<Lane, Map<Key, KeyBatch>> byKey = new EnumMap<>(Lane.class);
   private final Map<Long, KeyBatch> byNumber = new LinkedHashMap<>();
 
   /// For each partition, the latest horizon for which a batch was declined, in milliseconds since
@@ -83,11 +85,14 @@ public final class Batcher {
     this.trips = trips;
     this.own = own;
     this.choice = new ProposerChoice(self, trips.live());
+    for (Lane lane : Lane.values()) {
+      byKey.put(lane, new LinkedHashMap<>());
+    }
   }
 
   /// Whether this node has a batch in flight for a key.
   boolean isBusy(Key key) {
-    return byKey.containsKey(key);
+    return byKey.get(Lane.ORDINARY).containsKey(key);
   }
 
   /// Sends an operation at once if its key has no batch in flight, and otherwise queues it for the
@@ -96,7 +101,7 @@ public final class Batcher {
   /// @param valueBytes the size of the key's current value, or 0 if unknown. A large value
   ///   lengthens the wait for the proposer
   void add(OpenOperation operation, int valueBytes, RegisterTurn turn) {
-    KeyBatch batch = byKey.get(operation.topic.key());
+    KeyBatch batch = byKey.get(operation.lane()).get(operation.topic.key());
     if (batch == null) {
       var waiting = new ArrayDeque<OpenOperation>(1);
       waiting.add(operation);
@@ -114,7 +119,7 @@ public final class Batcher {
     long fromMillis = Math.max(horizonMillis, clock.wallMillis(turn.now()));
     var batch = new KeyBatch(clock.number(), waiting, fromMillis, turn.now());
     batch.bytes += valueBytes;
-    byKey.put(batch.topic.key(), batch);
+    byKey.get(batch.lane).put(batch.topic.key(), batch);
     byNumber.put(batch.number, batch);
     chooseProposer(batch, turn);
     send(batch, turn);
@@ -212,8 +217,9 @@ public final class Batcher {
 
   private void answer(
       OpenOperation change, ChangeResult result, Applied applied, RegisterTurn turn) {
+    change.applied = applied;
     if (change.request.ack() == Request.Ack.ALL && result instanceof ChangeResult.Written) {
-      change.isSetAside = true;
+      change.setAside();
       new AllVotersWait(trips, change, result, applied).ask(turn);
     } else if (result instanceof ChangeResult.Invalid(var cause) && cause.isTransient()) {
       List<NodeId> full = trips.live().tooManyFull(trips.voters(change.topic.partition()));
@@ -236,8 +242,8 @@ public final class Batcher {
     if (batch != null && batch.proposers.getLast().equals(from)) {
       batch.isDelayed = true;
       if (delayed.isPostponed()) {
-        batch.operations.forEach(operation -> operation.isSetAside = true);
-        batch.waiting.forEach(operation -> operation.isSetAside = true);
+        batch.operations.forEach(OpenOperation::setAside);
+        batch.waiting.forEach(OpenOperation::setAside);
       }
       long waitNanos = choice.timeoutNanos(from) + delayed.waitMillis() * 1_000_000L;
       batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
@@ -344,7 +350,7 @@ public final class Batcher {
 
   /// Ends a batch, and starts the key's next batch if operations are waiting.
   private void end(KeyBatch batch, int valueBytes, RegisterTurn turn) {
-    byKey.remove(batch.topic.key());
+    byKey.get(batch.lane).remove(batch.topic.key());
     byNumber.remove(batch.number);
     turn.cancel(new RegisterAlarm.BatchDue(batch.number));
     if (!batch.waiting.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.trefoil.core.register.coordinator;
 
+import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.IdempotencyRow;
@@ -46,18 +47,28 @@ import java.util.function.BiConsumer;
 /// result is reported as [Outcome.NotDone] only if it certainly was not applied and never will be.
 /// Otherwise it is [Outcome.Unknown].
 public final class Coordinator {
+  /// How many of its keys a transaction works on at a time. This bounds the values in flight.
+  public static final int KEYS_AT_ONCE = 32;
 
   private final ClusterDirectory directory;
   private final RoundTrips trips;
   private final Batcher batcher;
   private final int maxOpen;
+  private final BiConsumer<OpenOperation, RegisterTurn> transactions;
 
   /// The operations that have no answer yet, oldest first.
   private final Set<OpenOperation> open = new LinkedHashSet<>();
 
   /// @param maxOpen while this many operations are unanswered, further ones are refused as
   ///   overloaded
-  public Coordinator(ClusterDirectory directory, RoundTrips trips, Batcher batcher, int maxOpen) {
+  /// @param transactions runs a transaction, and answers it by its deadline
+  public Coordinator(
+      ClusterDirectory directory,
+      RoundTrips trips,
+      Batcher batcher,
+      int maxOpen,
+      BiConsumer<OpenOperation, RegisterTurn> transactions) {
+    this.transactions = transactions;
     this.directory = directory;
     this.trips = trips;
     this.batcher = batcher;
@@ -75,7 +86,7 @@ public final class Coordinator {
 
   /// The failure reason for a partition whose live voters are no quorum; empty if they are one, or
   /// if this node has no map.
-  Optional<Outcome.Reason> missingQuorum(int partition) {
+  public Optional<Outcome.Reason> missingQuorum(int partition) {
     return directory
         .replicaSet(partition)
         .filter(voters -> !trips.live().areQuorum(voters))
@@ -110,6 +121,24 @@ public final class Coordinator {
         OptionalLong.empty(),
         then,
         turn);
+  }
+
+  /// Starts an operation for a transaction. It is never refused for overload or a full disk,
+  /// because the transaction has been admitted, and may have to release its locks.
+  ///
+  /// @param then receives the outcome exactly once, possibly during this call
+  public OpenOperation runPart(
+      Operation part,
+      RoundTrip.Topic topic,
+      BiConsumer<Outcome, RegisterTurn> then,
+      RegisterTurn turn) {
+    var operation = new OpenOperation(Request.of(part), topic, open, then);
+    if (trips.mayAsk(topic.partition())) {
+      batcher.add(operation, 0, turn);
+    } else {
+      operation.fail(trips.whyNotAsk(topic.partition()), turn);
+    }
+    return operation;
   }
 
   private Optional<OpenOperation> run(
@@ -154,7 +183,18 @@ public final class Coordinator {
           Optional.of(new Outcome.Invalid(ChangeResult.Cause.RESERVED_KEY));
       case Operation.Call call when call.program().length > Operation.Call.MAX_BYTES ->
           Optional.of(new Outcome.Invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE));
-      case Operation.Get _, Operation.Inspect _, Operation.Delete _, Operation.Call _ ->
+      case Operation.Transaction transaction
+          when transaction.keys().stream().anyMatch(IdempotencyRow::isRow) ->
+          Optional.of(new Outcome.Invalid(ChangeResult.Cause.RESERVED_KEY));
+      case Operation.Transaction transaction
+          when transaction.size() > Operation.Transaction.MAX_SIZE ->
+          Optional.of(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE));
+      case Operation.Get _,
+          Operation.Inspect _,
+          Operation.Delete _,
+          Operation.Call _,
+          Operation.Check _,
+          Operation.Transaction _ ->
           Optional.empty();
       case Operation.Change _ ->
           Optional.of(trips.live().tooManyFull(trips.voters(partition)))
@@ -171,6 +211,8 @@ public final class Coordinator {
           new LinearizableRead(operation).ask(turn);
       case Operation.Get _, Operation.Change _ -> batcher.add(operation, 0, turn);
       case Operation.Inspect _ -> inspect(operation, turn);
+      case Operation.Transaction _ -> transactions.accept(operation, turn);
+      case Operation.Check _ -> Check.that(false, "a check is part of a transaction");
     }
   }
 
@@ -243,7 +285,7 @@ public final class Coordinator {
       Optional<Record> value = tally.newestRecord().filter(r -> r.visibleAt(wallMillis));
       if (value.isPresent() && (!needsChosen || tally.isReportedChosen(tally.highestAccepted()))) {
         close(turn);
-        found(value, turn);
+        found(value.map(record -> record.withLock(Optional.empty())), turn);
       } else if (tally.isQuorum()) {
         super.advance(late, turn);
       } else if (!late) {

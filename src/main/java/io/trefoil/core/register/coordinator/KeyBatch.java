@@ -2,6 +2,7 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
@@ -23,6 +24,7 @@ final class KeyBatch {
   private static final int MAX_BYTES = 256 << 10;
 
   final long number;
+  final Lane lane;
   final RoundTrip.Topic topic;
 
   /// When the batch was created.
@@ -73,6 +75,7 @@ final class KeyBatch {
     this.number = number;
     this.waiting = waiting;
     this.topic = waiting.element().topic;
+    this.lane = waiting.element().lane();
     this.made = now;
     do {
       OpenOperation next = waiting.remove();
@@ -102,11 +105,13 @@ final class KeyBatch {
       open.add(change.request.within(change.leftMillis(now)));
     }
     long leftMillis = 0;
+    boolean hasReads = false;
     for (OpenOperation operation : operations) {
       leftMillis = Math.max(leftMillis, operation.leftMillis(now));
+      hasReads |= operation.needsRecord();
     }
-    boolean hasReads = operations.size() > changes.size();
-    return new Submit(topic.key(), number, wallMillis, leftMillis, untilMillis, open, hasReads);
+    return new Submit(
+        topic.key(), number, wallMillis, leftMillis, untilMillis, open, hasReads, lane);
   }
 
   /// When the alarm must fire next: at the next retry, or at the first deadline of an unanswered

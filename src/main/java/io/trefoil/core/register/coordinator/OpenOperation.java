@@ -1,29 +1,36 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
+import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /// An operation that the coordinator has started, with the callback for its outcome.
-final class OpenOperation {
-
-  final Request request;
-  final RoundTrip.Topic topic;
+public final class OpenOperation {
+  public final Request request;
+  public final RoundTrip.Topic topic;
 
   /// Whether a proposer may have applied the change, or may still do so. Set when the change is
   /// sent to another node or taken by this node's proposer. It decides whether a failure is
   /// reported as unknown or as not done.
-  boolean mayBeApplied;
+  public boolean mayBeApplied;
 
   /// Whether the operation waits for something that less load would not speed up: for the
-  /// proposer's slow lane, or for the last voters after it has been chosen.
-  boolean isSetAside;
+  /// proposer's slow lane, for a lock, or for the last voters after it has been chosen.
+  private BooleanSupplier isSetAside = () -> false;
+
+  /// The proposer's answer to the batch that applied the change; null before that.
+  RegisterMessage.Applied applied;
 
   private final Set<OpenOperation> open;
   private final BiConsumer<Outcome, RegisterTurn> client;
@@ -46,11 +53,44 @@ final class OpenOperation {
     return request.operation() instanceof Operation.Change;
   }
 
-  boolean isAnswered() {
+  Lane lane() {
+    if (request.operation() instanceof TransactionStep step) {
+      return step instanceof TransactionStep.Lock ? Lane.LOCK : Lane.RELEASE;
+    }
+    return Lane.ORDINARY;
+  }
+
+  /// Whether the proposer's answer must contain the key's record.
+  boolean needsRecord() {
+    return request.operation() instanceof TransactionStep step ? step.needsRecord() : !isChange();
+  }
+
+  /// Whether the operation should give up its slots in [Admission].
+  public boolean isSetAside() {
+    return isSetAside.getAsBoolean();
+  }
+
+  void setAside() {
+    setAsideWhile(() -> true);
+  }
+
+  /// Tells when the operation [is set aside][#isSetAside()].
+  public void setAsideWhile(BooleanSupplier waits) {
+    isSetAside = waits;
+  }
+
+  /// The proposer's answer; empty if the change has no result.
+  public Optional<RegisterMessage.Applied> applied() {
+    return Optional.ofNullable(applied);
+  }
+
+  /// Whether the client has its outcome.
+  public boolean isAnswered() {
     return isAnswered;
   }
 
-  Deadline deadline() {
+  /// When the client stops waiting.
+  public Deadline deadline() {
     return topic.deadline();
   }
 
@@ -60,7 +100,7 @@ final class OpenOperation {
   }
 
   /// Gives the client its outcome. Only the first call has an effect.
-  void answer(Outcome outcome, RegisterTurn turn) {
+  public void answer(Outcome outcome, RegisterTurn turn) {
     if (!isAnswered) {
       isAnswered = true;
       open.remove(this);
@@ -70,7 +110,7 @@ final class OpenOperation {
 
   /// Ends the operation without a result: as unknown if it [may be applied][#mayBeApplied], and
   /// otherwise as not done.
-  void fail(Outcome.Reason reason, RegisterTurn turn) {
+  public void fail(Outcome.Reason reason, RegisterTurn turn) {
     answer(mayBeApplied ? new Outcome.Unknown(reason) : new Outcome.NotDone(reason), turn);
   }
 }

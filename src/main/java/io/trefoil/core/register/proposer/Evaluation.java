@@ -4,8 +4,12 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.Lane;
+import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
@@ -16,6 +20,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Applied;
@@ -26,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Computes the next state of a key from its current state, for one [PaxosRound]. It sends and
@@ -36,6 +42,7 @@ import java.util.function.Supplier;
 /// together, so every change that is part of the record also has its receipt and its outcome there.
 /// And no client is answered before the next state is chosen, which includes all that it builds on.
 final class Evaluation {
+  private static final ChangeResult NOT_APPLIED = new ChangeResult.Refused(Optional.empty());
 
   private final ProposerContext context;
   private final RoundWork work;
@@ -52,6 +59,7 @@ final class Evaluation {
   private Record record;
 
   private final List<Submission> postponed = new ArrayList<>(0);
+  private boolean hasPostponedCall;
   private ResultSpace space;
   private Proposal proposal;
 
@@ -82,21 +90,31 @@ final class Evaluation {
   /// @param releases for each coordinator, the batch number below which it needs no replies
   /// @param recalled what the idempotency table holds for the Idempotency-Keys of the batches
   void applyBatches(Map<NodeId, Long> releases, List<StoredOutcome> recalled) {
-    record = record.isExpiredAt(wallMillis) ? record.expired() : record;
+    record = record.mustExpireAt(wallMillis) ? record.expired() : record;
     outcomes.recall(recalled);
     receipts.dropExpired(wallMillis);
     releases.forEach(receipts::release);
     for (Submission each : work.batches()) {
-      receipts.release(each.coordinator().id(), each.batch().number());
+      if (each.batch().lane() == Lane.ORDINARY) {
+        receipts.release(each.coordinator().id(), each.batch().number());
+      }
     }
     space = new ResultSpace(current.dedupState().size(), receipts.replyBytes());
     for (Submission each : work.batches()) {
       if (each.batch().hasChanges() && receipts.isNew(each)) {
         apply(each);
+      } else if (!each.batch().hasChanges() && isBlocked()) {
+        postponed.add(each);
       }
     }
     outcomes.drop(work.offloaded());
     finish();
+  }
+
+  /// Whether reads and changes must wait: the key is locked, or its value has expired under a lock
+  /// that this round has released. Only the next round may end such a value (see [PaxosRound]).
+  private boolean isBlocked() {
+    return context.trips().mustWaitFor(record) || record.mustExpireAt(wallMillis);
   }
 
   /// Applies the changes of a batch in their order, and stops at the first one that cannot be
@@ -105,6 +123,10 @@ final class Evaluation {
   /// If the first change has to wait, the batch is postponed and gets no receipt.
   private void apply(Submission submission) {
     Submit batch = submission.batch();
+    if (batch.lane() == Lane.ORDINARY && isBlocked()) {
+      postponed.add(submission);
+      return;
+    }
     List<ChangeResult> results = new ArrayList<>(batch.changes().size());
     List<OperationKind> kinds = new ArrayList<>(batch.changes().size());
     for (Request request : batch.changes()) {
@@ -115,6 +137,7 @@ final class Evaluation {
       Optional<Supplier<ChangeResult>> change =
           replayed.isPresent() ? Optional.of(replayed::get) : plan(request);
       if (change.isEmpty() && results.isEmpty()) {
+        hasPostponedCall |= request.operation() instanceof Operation.Call;
         postponed.add(submission);
         return;
       }
@@ -137,7 +160,8 @@ final class Evaluation {
   /// postpone should still be able to fail with "not done".
   ///
   /// @return the action that applies the change; empty if the change is a program that needs more
-  ///   time, or more room for its reply, than this round has left
+  ///   time, or more room for its reply, than this round has left, or if it has to wait for the
+  ///   lock
   private Optional<Supplier<ChangeResult>> plan(Request request) {
     if (context.trips().lacksTimeFor(request, now)) {
       return Optional.of(() -> new ChangeResult.Invalid(ChangeResult.Cause.TIME_UNKNOWN));
@@ -147,7 +171,7 @@ final class Evaluation {
     if (!change.condition().holdsFor(visible, wallMillis)) {
       return Optional.of(() -> new ChangeResult.Refused(visible.map(Record::version)));
     }
-    long expiresAtMillis = request.ttlMillis() == 0 ? 0 : wallMillis + request.ttlMillis();
+    long expiresAtMillis = request.expiresAtMillis(wallMillis);
     int maxReplyBytes =
         request.idempotency() == 0 ? Operation.Call.MAX_BYTES : DedupState.SHORT_REPLY_BYTES;
     return switch (change) {
@@ -158,43 +182,113 @@ final class Evaluation {
               .run(call, visible, maxReplyBytes)
               .filter(update -> space.fitsReply(update.replyBytes()))
               .map(update -> () -> update(update));
+      case TransactionStep.Lock lock ->
+          mayLock() ? Optional.of(() -> lock(lock)) : Optional.empty();
+      case TransactionStep.Commit(var primary, var writes) ->
+          Optional.of(
+              () ->
+                  ifHeld(
+                      primary,
+                      held -> record = record.withLock(Optional.of(held.deciding(writes)))));
+      case TransactionStep.Release(var write) -> Optional.of(() -> release(write));
+      case TransactionStep.Abort(var primary) -> Optional.of(() -> abort(primary));
     };
   }
 
   private ChangeResult update(Operation.Update update) {
-    return switch (update) {
-      case Operation.Update.Impossible(var cause) -> new ChangeResult.Invalid(cause);
-      case Operation.Update.Keep(var reply) -> new ChangeResult.Kept(reply);
-      case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
-        write(value, expiresAtMillis, record);
-        yield new ChangeResult.Written(record.version(), reply);
-      }
-    };
+    return update.result(
+        (value, expiresAtMillis) -> write(nextVersion(record), value, expiresAtMillis, record));
   }
 
-  /// Replaces the record. Each write takes the next step of the ballot, which becomes its version.
+  /// A lock does not overtake a postponed batch, which might otherwise never get its turn.
+  private boolean mayLock() {
+    return record.lock().isEmpty() && !isBlocked() && postponed.isEmpty() && outcomes.hasRoom();
+  }
+
+  private ChangeResult lock(TransactionStep.Lock request) {
+    var lock = new KeyLock(request.owner(), nextVersion(record), request.primary(), List.of());
+    ballot = ballot.withStep(ballot.step() + KeyLock.RESERVED_VERSIONS);
+    record = record.withLock(Optional.of(lock));
+    return new ChangeResult.Written(lock.version(), Optional.empty());
+  }
+
+  private ChangeResult abort(LockId primary) {
+    boolean isCommitted = !record.decisionOf(primary.version()).isEmpty();
+    return isCommitted && context.rules().contains(Rule.KEEP_DECISIONS)
+        ? NOT_APPLIED
+        : release(DecidedWrite.nothing(primary));
+  }
+
+  private ChangeResult release(DecidedWrite write) {
+    return ifHeld(
+        write.lock(),
+        _ -> {
+          write.record().ifPresent(this::writeDecided);
+          write.outcomes().forEach(outcomes::remember);
+          record = record.withLock(Optional.empty());
+        });
+  }
+
+  /// The write has a version that its lock reserved. That version is too low only if a [#repair]
+  /// has restored another record under the lock, after a forced recovery.
+  private void writeDecided(Record decided) {
+    boolean isLater = decided.version().compareTo(record.version()) > 0;
+    write(
+        isLater ? decided.version() : nextVersion(record),
+        decided.value(),
+        decided.expiresAtMillis(),
+        record);
+  }
+
+  /// Applies a step if the key has the named lock ([Rule#MATCH_LOCKS]).
+  private ChangeResult ifHeld(LockId named, Consumer<KeyLock> step) {
+    Optional<KeyLock> held =
+        record
+            .lock()
+            .filter(
+                lock ->
+                    lock.version().equals(named.version())
+                        || !context.rules().contains(Rule.MATCH_LOCKS));
+    held.ifPresent(step);
+    return held.isPresent()
+        ? new ChangeResult.Written(named.version(), Optional.empty())
+        : NOT_APPLIED;
+  }
+
+  /// Takes the next step of the ballot, as the version of a write or a lock.
   ///
   /// The time of a version is the write's fencing token, so it must rise even if our clock is
   /// behind that of the previous proposer. We take a step that is large enough to pass the previous
   /// version, and also the horizon, which stands in for versions whose tombstones were removed
   /// ([Rule#RAISE_FENCING_TOKENS]).
   ///
-  /// After a forced recovery the partition waits for an absent voter, which may hold writes that we
-  /// never saw. Until it returns, each record carries its *base*: the version that the key had when
-  /// the wait began. The base later shows whether the writer knew the absent voter's value.
-  ///
   /// @param known the record that the writer has seen
-  private void write(Optional<Value> value, long expiresAtMillis, Record known) {
+  private Version nextVersion(Record known) {
     ballot = ballot.next(wallMillis);
     if (context.rules().contains(Rule.RAISE_FENCING_TOKENS)) {
       HybridTimestamp last = record.version().ballot().time().max(known.version().ballot().time());
       ballot = ballot.after(last.max(HybridTimestamp.ofMillis(receipts.horizonMillis())));
     }
+    return new Version(ballot);
+  }
+
+  /// Replaces the record, and returns its version.
+  ///
+  /// After a forced recovery the partition waits for an absent voter, which may hold writes that we
+  /// never saw. Until it returns, each record carries its *base*: the version that the key had when
+  /// the wait began. The base later shows whether the writer knew the absent voter's value.
+  ///
+  /// @param known the record that the writer has seen
+  private Version write(
+      Version version, Optional<Value> value, long expiresAtMillis, Record known) {
+
     Optional<Version> base =
         voters.absent().isEmpty()
             ? Optional.empty()
             : Optional.of(known.base().orElse(known.version()));
-    record = new Record(new Version(ballot), value, value.isPresent() ? expiresAtMillis : 0, base);
+    record =
+        new Record(version, value, value.isPresent() ? expiresAtMillis : 0, base, record.lock());
+    return version;
   }
 
   /// Proposes the current state again, merged with the register of a returning voter if the repair
@@ -211,6 +305,7 @@ final class Evaluation {
         .ifPresent(
             newer ->
                 write(
+                    nextVersion(newer),
                     newer.value().filter(_ -> newer.visibleAt(wallMillis)),
                     newer.expiresAtMillis(),
                     newer));
@@ -248,16 +343,23 @@ final class Evaluation {
     return postponed;
   }
 
+  /// Whether a batch was postponed because of its program. Otherwise they all wait for a
+  /// transaction.
+  boolean hasPostponedCall() {
+    return hasPostponedCall;
+  }
+
   /// Whether there is nobody to answer and nothing to store, so that the proposal can be dropped.
   boolean hasNoEffect() {
     return postponed.size() == work.batches().size()
         && work.offloaded().isEmpty()
-        && current.record().filter(before -> before.isExpiredAt(wallMillis)).isEmpty()
+        && current.record().filter(before -> before.mustExpireAt(wallMillis)).isEmpty()
         && proposal.dedupState().equals(current.dedupState());
   }
 
   /// The answer to a batch that was not postponed. It may be sent only when the proposal is chosen.
-  /// The reads of the batch see the last record of the round.
+  /// The reads of the batch see the last record of the round. If that record is locked, the lock
+  /// was taken after the batch had arrived, so its value is still recent enough.
   ///
   /// @param acknowledgements how many voters have accepted the proposal
   /// @return empty if the coordinator has gone on to a later batch, and expects no answer
@@ -274,11 +376,34 @@ final class Evaluation {
       return Optional.empty();
     }
     List<ChangeResult> results = receipt.map(Receipt::results).orElse(List.of());
-    Optional<Record> found = batch.hasReads() ? visibleRecord() : Optional.empty();
-    return Optional.of(new Applied(batch.number(), ballot, acknowledgements, results, found));
+    return Optional.of(
+        new Applied(
+            batch.number(), ballot, acknowledgements, results, found(batch), recalled(submission)));
   }
 
+  private Optional<Record> found(Submit batch) {
+    if (!batch.hasReads()) {
+      return Optional.empty();
+    }
+    return batch.lane() == Lane.ORDINARY ? visibleRecord() : Optional.of(record);
+  }
+
+  private List<StoredOutcome> recalled(Submission submission) {
+    return submission
+        .lockRequest()
+        .map(
+            lock ->
+                lock.idempotencies().stream()
+                    .flatMap(each -> outcomes.find(each).stream())
+                    .toList())
+        .orElse(List.of());
+  }
+
+  /// The record, unless it is a tombstone. An expired value has become one at the start of the
+  /// round.
   private Optional<Record> visibleRecord() {
-    return record.visibleAt(wallMillis) ? Optional.of(record) : Optional.empty();
+    return record.value().isPresent()
+        ? Optional.of(record.withLock(Optional.empty()))
+        : Optional.empty();
   }
 }

@@ -3,38 +3,64 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
 
 /// A hash of what a change asks for: its kind, condition, arguments and time to live. It tells a
 /// retry from a different request with the same Idempotency-Key. The hash is stored, so it must
 /// stay the same from one release to the next.
-final class Fingerprint {
-
+public final class Fingerprint {
   private Fingerprint() {}
 
-  static long of(Request request) {
-    var change = (Operation.Change) request.operation();
-    String condition =
-        switch (change.condition()) {
-          case Condition.Always() -> "always";
-          case Condition.Absent() -> "absent";
-          case Condition.Present() -> "present";
-          case Condition.VersionIn(var versions) -> versions.toString();
-        };
-    String function =
-        switch (change) {
-          case Operation.Put(_, Value value, _) ->
-              "put " + RingPosition.hash(value.bytes()) + " " + value.contentType();
-          case Operation.Add add -> "add " + add.amount();
-          case Operation.Call call -> "call " + RingPosition.hash(call.program());
-          case Operation.Delete _ -> "delete";
-          case Operation.Expire _ -> "expire";
-        };
+  /// The fingerprint of a change or a transaction.
+  public static long of(Request request) {
+    return RingPosition.hash(describe(request).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String describe(Request request) {
+    Condition condition =
+        request.operation() instanceof Operation.Change change
+            ? change.condition()
+            : new Condition.Always();
     String wording = request.namesCondition() ? " if " : " ";
-    return RingPosition.hash(
-        (request.ttlMillis() + wording + condition + " " + function)
-            .getBytes(StandardCharsets.UTF_8));
+    return request.ttlMillis()
+        + wording
+        + describe(condition)
+        + " "
+        + describe(request.operation());
+  }
+
+  private static String describe(Condition condition) {
+    return switch (condition) {
+      case Condition.Always() -> "always";
+      case Condition.Absent() -> "absent";
+      case Condition.Present() -> "present";
+      case Condition.VersionIn(var versions) -> versions.toString();
+    };
+  }
+
+  private static String describe(Operation operation) {
+    return switch (operation) {
+      case Operation.Put(_, Value value, _) ->
+          "put " + RingPosition.hash(value.bytes()) + " " + value.contentType();
+      case Operation.Add add -> "add " + add.amount() + " " + add.min() + " " + add.max();
+      case Operation.Call call -> "call " + RingPosition.hash(call.program());
+      case Operation.Check check -> "check " + describe(check.condition());
+      case OperationList list ->
+          list.operations().stream()
+              .map(each -> RingPosition.hash(each.operation().key().utf8()) + " " + describe(each))
+              .collect(Collectors.joining("\n"));
+      case Operation.Delete _,
+          Operation.Expire _,
+          Operation.Get _,
+          Operation.Inspect _,
+          Operation.Transaction _,
+          TransactionStep _ ->
+          operation.kind().label();
+    };
   }
 }

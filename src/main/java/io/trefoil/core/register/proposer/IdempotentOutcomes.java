@@ -19,6 +19,7 @@ import java.util.Optional;
 /// The newest outcomes are part of the dedup state. Older ones are in the idempotency table (see
 /// [OutcomeOffloader]). Times are milliseconds since 1970.
 final class IdempotentOutcomes {
+  private static final int MAX_REPLY_BYTES = 256 << 10;
 
   private final Key key;
   private final ProposerContext context;
@@ -78,13 +79,23 @@ final class IdempotentOutcomes {
     if (request.idempotency() == 0) {
       return Optional.empty();
     }
-    return Optional.ofNullable(
-            recent.getOrDefault(request.idempotency(), recalled.get(request.idempotency())))
-        .map(
-            before ->
-                before.fingerprint() == Fingerprint.of(request)
-                    ? before.result()
-                    : new ChangeResult.Invalid(ChangeResult.Cause.IDEMPOTENCY_KEY_REUSED));
+    return find(request.idempotency()).map(before -> before.replayFor(Fingerprint.of(request)));
+  }
+
+  /// The outcome of an Idempotency-Key of this round; empty if it was not used before.
+  Optional<StoredOutcome> find(long idempotency) {
+    return Optional.ofNullable(recent.getOrDefault(idempotency, recalled.get(idempotency)));
+  }
+
+  /// Stores the outcome of a transaction.
+  void remember(StoredOutcome outcome) {
+    recent.put(outcome.idempotency(), retention.renewed(outcome, now));
+  }
+
+  /// Whether a transaction may add its outcome. If not, earlier outcomes must move to the table
+  /// first.
+  boolean hasRoom() {
+    return StoredOutcome.replyBytes(recent.values()) <= MAX_REPLY_BYTES;
   }
 
   /// Stores the result of a request, if the request has an Idempotency-Key.
@@ -110,6 +121,7 @@ final class IdempotentOutcomes {
 
   /// Drops outcomes that a quorum has in the table, and notes how long their rows are kept.
   void drop(List<StoredOutcome> offloaded) {
+    recall(offloaded);
     for (StoredOutcome each : offloaded) {
       recent.remove(each.idempotency(), each);
       keepTableUntil(retention.renewed(each, now).untilMillis());

@@ -43,6 +43,9 @@ import java.util.function.Supplier;
 ///    both cases the key joins the line of the slow lane, which also serves as its retry timer. If
 ///    all batches are postponed, the queue is blocked: no round runs for them until the slow lane
 ///    grants this key a slot, another batch arrives, or a coordinator releases its replies.
+/// 5. **A transaction holds the key.** If all batches wait for that, the queue is blocked until
+///    another batch arrives, which is usually the release. The release may go to another proposer,
+///    so the queue also tries again at each [LockMonitor#TICK].
 ///
 /// What a round stores and answers is decided by [PaxosRound] and [Evaluation], not here.
 final class KeyQueue implements SlowLane.Waiter {
@@ -52,6 +55,9 @@ final class KeyQueue implements SlowLane.Waiter {
 
   /// How much longer a coordinator is asked to wait while the key waits for the slow lane.
   private static final int SLOW_LANE_WAIT_MILLIS = 500;
+
+  /// The same while the key is locked.
+  private static final int LOCK_WAIT_MILLIS = 300;
 
   /// What the queues of a node share.
   ///
@@ -64,6 +70,7 @@ final class KeyQueue implements SlowLane.Waiter {
       Allowance valueMemory,
       Allowance lingeringMemory,
       SlowLane slowLane,
+      LockMonitor locks,
       Term.Ended endedTerms,
       Consumer<Key> emptied) {}
 
@@ -91,8 +98,8 @@ final class KeyQueue implements SlowLane.Waiter {
   private final SlowLane.Place lane;
   private final OutcomeOffloader offloader;
 
-  /// The latest batch of each coordinator.
-  private final Map<NodeId, Submission> batches = new LinkedHashMap<>(4);
+  /// The latest batch of each coordinator and lane.
+  private final Map<Submission.Sender, Submission> batches = new LinkedHashMap<>(4);
 
   /// For each coordinator, the batch number below which it no longer needs its stored replies.
   private Map<NodeId, Long> releases = new LinkedHashMap<>();
@@ -109,6 +116,10 @@ final class KeyQueue implements SlowLane.Waiter {
   /// The running round; null in every other state.
   private Attempt attempt;
 
+  /// Whether all batches wait for a transaction; see case 5 above.
+  private boolean waitsForLock;
+
+  private int lockWaits;
   private boolean lastWasRepair;
   private int failuresInARow;
   private Outcome.Reason lastFailure = new Outcome.Reason.TimedOut();
@@ -126,14 +137,15 @@ final class KeyQueue implements SlowLane.Waiter {
   /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
   /// that one. If the batch is here already, its coordinator is told to keep waiting.
   void add(Submission submission, RegisterTurn turn) {
-    Submission before = batches.get(submission.coordinator().id());
+    Submission before = batches.get(submission.sender());
     if (before != null && before.batch().number() >= submission.batch().number()) {
       turn.send(
           submission.coordinator(),
-          new Delayed(submission.batch().number(), delayMillis(), lane.isInLine()));
+          new Delayed(submission.batch().number(), delayMillis(), lane.isInLine() || waitsForLock));
       return;
     }
-    batches.put(submission.coordinator().id(), submission);
+    batches.put(submission.sender(), submission);
+    waitsForLock = false;
     shared.batchMemory().take(submission.bytes() - (before == null ? 0 : before.bytes()));
     lane.unblock();
     proceed(turn);
@@ -141,8 +153,8 @@ final class KeyQueue implements SlowLane.Waiter {
 
   private int delayMillis() {
     int valueBytes = state == State.RUNNING ? Math.min(attempt.valueBytes(), Value.MAX_BYTES) : 0;
-    return (int)
-        Math.max(Value.transferMillis(valueBytes), lane.isInLine() ? SLOW_LANE_WAIT_MILLIS : 0);
+    int waitMillis = lane.isInLine() ? SLOW_LANE_WAIT_MILLIS : waitsForLock ? LOCK_WAIT_MILLIS : 0;
+    return (int) Math.max(Value.transferMillis(valueBytes), waitMillis);
   }
 
   /// Queues a repair. One repair waits at most. A repair that restores a record also writes the key
@@ -181,6 +193,16 @@ final class KeyQueue implements SlowLane.Waiter {
     return state == State.RUNNING ? attempt.failureReason.get() : lastFailure;
   }
 
+  /// Tries the batches again that wait for a lock. The own replica may have missed the release, so
+  /// now and then the round prepares, which shows it the state of the other voters.
+  void lockWaitEnded(RegisterTurn turn) {
+    if (waitsForLock && ++lockWaits % LockMonitor.MAX_SILENT_TICKS == 0) {
+      term.end();
+    }
+    waitsForLock = false;
+    proceed(turn);
+  }
+
   /// A round or a backoff is over.
   void resume(RegisterTurn turn) {
     state = State.READY;
@@ -214,7 +236,7 @@ final class KeyQueue implements SlowLane.Waiter {
       return; // An ending has given this key new work, which has called this method again.
     }
     boolean hasClients = hasClients(turn.now());
-    boolean canRunBatches = hasClients && !lane.isBlocked();
+    boolean canRunBatches = hasClients && !lane.isBlocked() && !waitsForLock;
     if (repair.isPresent() && !(canRunBatches && lastWasRepair)) {
       begin(repairWork(repair.get()), turn);
     } else if (canRunBatches) {
@@ -222,7 +244,7 @@ final class KeyQueue implements SlowLane.Waiter {
     } else if (tidyUntil.isPresent()) {
       begin(batchWork(hasClients ? latestDeadline() : tidyUntil.get()), turn);
     } else if (hasClients) {
-      return; // Blocked: see case 4 above.
+      return; // Blocked: see cases 4 and 5 above.
     } else if (failuresInARow == 0 && !(offloader.offloaded().isEmpty() && releases.isEmpty())) {
       begin(batchWork(Proposer.backgroundDeadline(turn)), turn); // It only tidies the dedup state.
     } else if (!offloader.isWriting()) {
@@ -247,10 +269,12 @@ final class KeyQueue implements SlowLane.Waiter {
   private RoundWork batchWork(Deadline deadline) {
     NodeId firstVoter = context.trips().voters(partition).all().getFirst();
     boolean isCalm = failuresInARow == 0 && firstVoter.equals(context.self());
+    List<Submission> ordered = new ArrayList<>(batches.values());
+    ordered.sort(Submission.ORDER);
     return new RoundWork(
         topic(deadline),
         isCalm ? QuorumCall.Audience.NEAREST : QuorumCall.Audience.LIVE,
-        List.copyOf(batches.values()),
+        ordered,
         Optional.empty(),
         offloader.offloaded());
   }
@@ -268,7 +292,7 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   private void remove(Submission submission) {
-    if (batches.remove(submission.coordinator().id(), submission)) {
+    if (batches.remove(submission.sender(), submission)) {
       shared.batchMemory().giveBack(submission.bytes());
     }
   }
@@ -366,7 +390,7 @@ final class KeyQueue implements SlowLane.Waiter {
       var paxos = new PaxosRound(context, term, work, this::evaluate, this::ended);
       round = Optional.of(paxos);
       failureReason = paxos::failureReason;
-      storedBytes = own.valueBytes() + own.dedupState().replyBytes();
+      storedBytes = own.payloadBytes() + own.dedupState().replyBytes();
       // In a prepare, every voter sends the state with its promise.
       int states = paxos.maySkipPrepare(own) ? 1 : context.trips().voters(partition).all().size();
       heldBytes = (long) own.memoryBytes() * states;
@@ -388,9 +412,15 @@ final class KeyQueue implements SlowLane.Waiter {
       evaluation.applyBatches(releases, recalled);
       releases = new LinkedHashMap<>();
       lane.spent(calls.longWork(), turn);
-      if (!evaluation.postponed().isEmpty()) {
+      shared.locks().observe(key, evaluation, turn);
+      if (evaluation.hasPostponedCall()) {
         lastFailure = new Outcome.Reason.Overloaded();
         lane.join(evaluation.postponed().containsAll(batches.values()), turn);
+      } else if (!evaluation.postponed().isEmpty()
+          && evaluation.postponed().containsAll(batches.values())) {
+        lastFailure = new Outcome.Reason.Locked();
+        waitsForLock = true;
+        turn.wake(new RegisterAlarm.LockWaitDue(key), LockMonitor.TICK);
       }
       return evaluation;
     }
@@ -415,7 +445,8 @@ final class KeyQueue implements SlowLane.Waiter {
     private void chosen(Evaluation evaluation, Acceptance acceptance, RegisterTurn turn) {
       Proposal proposal = evaluation.proposal();
       Allowance memory = shared.lingeringMemory();
-      int bytes = Submission.BYTES + proposal.record().valueBytes() + proposal.dedupState().bytes();
+      int bytes =
+          Submission.BYTES + proposal.record().payloadBytes() + proposal.dedupState().bytes();
       memory.take(bytes);
       acceptance.lingerWhile(() -> !memory.isUsedUp(), () -> memory.giveBack(bytes));
 

@@ -24,6 +24,9 @@ final class OutcomeOffloader {
   /// A dedup state with more outcomes than this is offloaded.
   private static final int MAX_OUTCOMES = 16;
 
+  /// So is one whose outcomes have more bytes of replies than this.
+  private static final int MAX_REPLY_BYTES = 4 << 10;
+
   private final ProposerContext context;
   private final Consumer<RegisterTurn> finished;
   private List<StoredOutcome> offloaded = List.of();
@@ -54,7 +57,9 @@ final class OutcomeOffloader {
       offloaded = List.of();
     }
     List<StoredOutcome> outcomes = chosen.outcomes();
-    if (outcomes.size() > MAX_OUTCOMES && !isWriting && offloaded.isEmpty()) {
+    boolean isLarge =
+        outcomes.size() > MAX_OUTCOMES || StoredOutcome.replyBytes(outcomes) > MAX_REPLY_BYTES;
+    if (isLarge && !isWriting && offloaded.isEmpty()) {
       write(work.topic(), outcomes, turn);
     }
   }
@@ -73,6 +78,7 @@ final class OutcomeOffloader {
             (id, location) -> new StoreOutcomes(id, location, rows),
             (_, later) -> written(outcomes, later),
             (_, later) -> written(List.of(), later))
+        .carrying(StoredOutcome.replyBytes(rows))
         .ask(turn);
   }
 

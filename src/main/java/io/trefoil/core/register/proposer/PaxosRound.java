@@ -208,7 +208,7 @@ final class PaxosRound {
   private boolean mustPrepareToExpire(Now now) {
     long wallMillis = context.clock().wallMillis(now);
     return has(Rule.PREPARE_BEFORE_EXPIRING)
-        && state.record().filter(record -> record.isExpiredAt(wallMillis)).isPresent();
+        && state.record().filter(record -> record.mustExpireAt(wallMillis)).isPresent();
   }
 
   /// The next step of the term will build on what our own replica holds. If that replica missed

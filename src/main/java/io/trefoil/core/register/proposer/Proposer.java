@@ -63,6 +63,7 @@ public final class Proposer {
             new Allowance(memoryBytes / 2),
             new Allowance(memoryBytes / 2),
             new SlowLane(),
+            new LockMonitor(context),
             new Term.Ended(),
             queues::remove);
   }
@@ -245,6 +246,16 @@ public final class Proposer {
   /// Handles `RegisterAlarm.PauseEnded`: the backoff of a key is over.
   public void pauseEnded(Key key, RegisterTurn turn) {
     Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.resume(turn));
+  }
+
+  /// Handles `RegisterAlarm.LockWaitDue`.
+  public void lockWaitEnded(Key key, RegisterTurn turn) {
+    Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.lockWaitEnded(turn));
+  }
+
+  /// The locks of transactions that this proposer has seen.
+  public LockMonitor locks() {
+    return shared.locks();
   }
 
   /// The deadline for work that no client waits for.

@@ -36,6 +36,7 @@ final class QuorumCall extends RoundTrip {
   private final BiFunction<RoundId, KeyLocation, Ask> question;
   private final BiConsumer<Tally, RegisterTurn> granted;
   private final BiConsumer<Tally, RegisterTurn> failed;
+  private int bytes;
 
   QuorumCall(
       RoundTrips trips,
@@ -49,6 +50,17 @@ final class QuorumCall extends RoundTrip {
     this.question = question;
     this.granted = granted;
     this.failed = failed;
+  }
+
+  /// Gives the call more time, because its question has so many bytes.
+  QuorumCall carrying(int questionBytes) {
+    bytes = questionBytes;
+    return this;
+  }
+
+  @Override
+  protected int valueBytes() {
+    return bytes;
   }
 
   @Override

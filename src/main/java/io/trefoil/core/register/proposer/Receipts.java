@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
@@ -58,6 +59,7 @@ final class Receipts {
     receipts.add(
         new Receipt(
             submission.coordinator().id(),
+            batch.lane(),
             batch.number(),
             untilMillis,
             List.copyOf(results),
@@ -67,7 +69,7 @@ final class Receipts {
   /// The receipt of the submission's coordinator. It may be for an earlier or a later batch.
   Optional<Receipt> lastOf(Submission submission) {
     for (Receipt receipt : receipts) {
-      if (receipt.coordinator().equals(submission.coordinator().id())) {
+      if (receipt.isFrom(submission.coordinator().id(), submission.batch().lane())) {
         return Optional.of(receipt);
       }
     }
@@ -78,7 +80,7 @@ final class Receipts {
   void release(NodeId coordinator, long batch) {
     receipts.replaceAll(
         each ->
-            each.coordinator().equals(coordinator)
+            each.isFrom(coordinator, Lane.ORDINARY)
                     && each.batch() < batch
                     && Receipt.areLarge(each.results())
                 ? each.releasedBy(batch)

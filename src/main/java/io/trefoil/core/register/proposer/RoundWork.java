@@ -3,17 +3,19 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
-import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.quorum.RoundTrip;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a [KeyQueue] gives one round to do. A round either applies batches, or makes a repair. A
 /// round with neither only removes an expired value, and what the dedup state no longer needs.
 ///
 /// @param topic the key, and the deadline of the round
 /// @param audience which voters are asked to promise
-/// @param batches at most one of each coordinator
+/// @param batches at most one of each coordinator and lane, in the [order][Submission#ORDER] of the
+///   round
 /// @param restored present for a repair: the register of a returning voter that is to be merged
 ///   into the key, or [Register#EMPTY]
 /// @param offloaded outcomes that a quorum has in the idempotency table, so that the round may drop
@@ -47,7 +49,11 @@ record RoundWork(
   List<Long> idempotencyKeys() {
     return batches.stream()
         .flatMap(each -> each.batch().changes().stream())
-        .map(Request::idempotency)
+        .flatMap(
+            change ->
+                change.operation() instanceof TransactionStep.Lock lock
+                    ? lock.idempotencies().stream()
+                    : Stream.of(change.idempotency()))
         .filter(idempotency -> idempotency != 0)
         .toList();
   }

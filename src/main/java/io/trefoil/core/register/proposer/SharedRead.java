@@ -22,7 +22,8 @@ final class SharedRead extends QuorumRead {
   enum Result {
     /// All batches have been answered.
     ANSWERED,
-    /// The voters disagree, or the value has expired. Only a [PaxosRound] can answer.
+    /// The voters disagree, the value has expired, or the key is locked. Only a [PaxosRound] can
+    /// answer.
     UNDECIDED,
     /// No quorum answered before the deadline.
     UNANSWERED

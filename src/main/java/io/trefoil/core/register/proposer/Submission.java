@@ -1,10 +1,15 @@
 package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Lane;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.quorum.Deadline;
+import java.util.Comparator;
+import java.util.Optional;
 
 /// A batch that waits at its proposer.
 ///
@@ -14,6 +19,17 @@ public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate
 
   /// About how much memory a batch or a round takes apart from its values, in bytes.
   static final int BYTES = 1_000;
+
+  /// The order in a round: by [Lane], and among requests for the lock, the oldest transaction
+  /// first.
+  static final Comparator<Submission> ORDER =
+      Comparator.comparing((Submission each) -> each.batch.lane())
+          .thenComparing(
+              each -> each.lockRequest().map(TransactionStep.Lock::owner).orElse(null),
+              Comparator.nullsFirst(Comparator.naturalOrder()));
+
+  /// Where batches come from one at a time.
+  record Sender(NodeId coordinator, Lane lane) {}
 
   /// Is asked just before each change of a batch is applied, so that no change is applied after its
   /// client has been told that it was not done.
@@ -40,5 +56,17 @@ public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate
       bytes += change.bytes();
     }
     return bytes;
+  }
+
+  Sender sender() {
+    return new Sender(coordinator.id(), batch.lane());
+  }
+
+  /// The batch's first change, if that asks for the key's lock.
+  Optional<TransactionStep.Lock> lockRequest() {
+    return !batch.changes().isEmpty()
+            && batch.changes().getFirst().operation() instanceof TransactionStep.Lock lock
+        ? Optional.of(lock)
+        : Optional.empty();
   }
 }

@@ -11,8 +11,8 @@ import io.trefoil.core.model.Record;
 ///   a repair to watchers even if it already holds the record's version
 public record Proposal(Ballot ballot, Record record, DedupState dedupState, boolean isRepair) {
 
-  /// The size in bytes of the value plus the replies in the dedup state.
+  /// The size in bytes of the value and a decision, plus the replies in the dedup state.
   public int payloadBytes() {
-    return record.valueBytes() + dedupState.replyBytes();
+    return record.payloadBytes() + dedupState.replyBytes();
   }
 }

@@ -44,4 +44,13 @@ public sealed interface RegisterAlarm {
 
   /// The next page of expired keys may be read.
   record SweepDue() implements RegisterAlarm {}
+
+  /// The batches that wait for the lock of this key must be tried again.
+  record LockWaitDue(Key key) implements RegisterAlarm {}
+
+  /// The transactions that hold locks must be asked whether they are still running.
+  record InquiriesDue() implements RegisterAlarm {}
+
+  /// The transaction with this number has reached its deadline.
+  record TransactionDue(long number) implements RegisterAlarm {}
 }

@@ -4,9 +4,11 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.operation.Request;
 import java.util.List;
 import java.util.Optional;
@@ -107,8 +109,20 @@ public sealed interface RegisterMessage {
       long timeoutMillis,
       long untilMillis,
       List<Request> changes,
-      boolean hasReads)
+      boolean hasReads,
+      Lane lane)
       implements RegisterMessage {
+    /// An ordinary batch.
+    public Submit(
+        Key key,
+        long number,
+        long sentMillis,
+        long timeoutMillis,
+        long untilMillis,
+        List<Request> changes,
+        boolean hasReads) {
+      this(key, number, sentMillis, timeoutMillis, untilMillis, changes, hasReads, Lane.ORDINARY);
+    }
 
     /// An empty batch, which is not answered. It tells the proposer that the coordinator has
     /// received the replies in its last receipt, so that they can be removed from the register.
@@ -136,14 +150,27 @@ public sealed interface RegisterMessage {
   /// @param results one for each change that was applied, in the order of the batch. If the list is
   ///   shorter than the batch, the remaining changes were not applied, and never will be under this
   ///   batch number
-  /// @param found the result of the batch's reads: the record, or empty if the key has no value
+  /// @param found the result of the batch's reads: the record, or empty if the key has no value.
+  ///   For the steps of a transaction it is the stored record, with its lock
+  /// @param recalled the stored outcomes that a lock has asked for
   record Applied(
       long batch,
       Ballot ballot,
       int acknowledgements,
       List<ChangeResult> results,
-      Optional<Record> found)
-      implements RegisterMessage {}
+      Optional<Record> found,
+      List<StoredOutcome> recalled)
+      implements RegisterMessage {
+    /// The answer to an ordinary batch.
+    public Applied(
+        long batch,
+        Ballot ballot,
+        int acknowledgements,
+        List<ChangeResult> results,
+        Optional<Record> found) {
+      this(batch, ballot, acknowledgements, results, found, List.of());
+    }
+  }
 
   /// Answers [Submit] when the proposer does not apply the batch.
   ///
@@ -161,8 +188,17 @@ public sealed interface RegisterMessage {
   ///
   /// @param waitMillis how much longer than usual the batch is expected to take, because its value
   ///   is large or its program waits for the slow lane
-  /// @param isPostponed whether the batch waits for the slow lane
+  /// @param isPostponed whether the batch waits for the slow lane, or for a lock
   record Delayed(long batch, int waitMillis, boolean isPostponed) implements RegisterMessage {}
+
+  /// Asks the coordinator of a transaction whether it is still running. Answered by [Heartbeat].
+  ///
+  /// @param mustYield whether an older transaction waits for one of its locks. Such a message gets
+  ///   no answer
+  record Inquire(TransactionId transaction, boolean mustYield) implements RegisterMessage {}
+
+  /// Answers [Inquire].
+  record Heartbeat(TransactionId transaction, boolean isRunning) implements RegisterMessage {}
 
   /// Tells a voter how widely the listed ballots have been accepted. It is neither answered nor
   /// repeated. If it is lost, the keys stay pending until they are repaired.
@@ -175,12 +211,15 @@ public sealed interface RegisterMessage {
   ///   for a repair or a read that asked only for the ballot
   /// @param isChosen whether the voter knows that the record was chosen. Always false unless the
   ///   read asked for that
-  record Reported(RoundId roundId, Ballot accepted, Optional<Record> record, boolean isChosen)
+  /// @param removals a number that changes whenever the voter removes a tombstone of the partition,
+  ///   or restarts. It is 0 unless a transaction reads a key without a record
+  record Reported(
+      RoundId roundId, Ballot accepted, Optional<Record> record, boolean isChosen, long removals)
       implements Answer {
 
     /// An answer that does not say whether the record was chosen.
     public Reported(RoundId roundId, Ballot accepted, Optional<Record> record) {
-      this(roundId, accepted, record, false);
+      this(roundId, accepted, record, false, 0);
     }
   }
 

@@ -36,7 +36,8 @@ public abstract class QuorumRead extends RoundTrip {
   /// @param record empty if the key has no value
   protected abstract void found(Optional<Record> record, RegisterTurn turn);
 
-  /// The voters differ, or the value has expired. Only a round of a proposer can answer.
+  /// The voters differ, the value has expired, or the key is locked. Only a round of a proposer can
+  /// answer.
   protected abstract void undecided(RegisterTurn turn);
 
   @Override
@@ -67,7 +68,10 @@ public abstract class QuorumRead extends RoundTrip {
     // (LargeValuesTest.ballotsOfAQuorumDoNotSayThatTheKeyIsAbsent).
     boolean isChosen =
         tally.isChosen(highest) && (newest.isPresent() || highest.equals(Ballot.ZERO));
-    if (isChosen && newest.filter(record -> record.isExpiredAt(wallMillis)).isEmpty()) {
+    if (isChosen
+        && newest
+            .filter(record -> record.isExpiredAt(wallMillis) || trips.mustWaitFor(record))
+            .isEmpty()) {
       close(turn);
       found(newest.filter(record -> record.visibleAt(wallMillis)), turn);
     } else if (isChosen || late || trips.live().haveAnswered(tally)) {

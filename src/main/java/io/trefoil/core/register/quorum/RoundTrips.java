@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -132,6 +133,11 @@ public final class RoundTrips {
   /// Whether this node does not know the cluster's time.
   public boolean lacksTime(Now now) {
     return !clock.knowsTime(now) && rules.contains(Rule.EXPIRE_BY_AGREED_TIME);
+  }
+
+  /// Whether reads and changes must wait, because a transaction holds the record's key.
+  public boolean mustWaitFor(Record record) {
+    return record.lock().isPresent() && rules.contains(Rule.WAIT_FOR_LOCKS);
   }
 
   private Optional<RoundTrip> find(RoundId id) {

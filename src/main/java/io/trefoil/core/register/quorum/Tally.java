@@ -95,11 +95,23 @@ public final class Tally {
     List<ReplicaState> states = new ArrayList<>(granted.size());
     granted.forEach(
         (voter, answer) -> {
-          if (answer instanceof Reported(_, Ballot accepted, var record, _)) {
+          if (answer instanceof Reported(_, Ballot accepted, var record, _, _)) {
             states.add(new ReplicaState(voter, accepted, record));
           }
         });
     return states;
+  }
+
+  /// The [Reported#removals] of the voters that have sent that number.
+  public Map<NodeId, Long> removals() {
+    Map<NodeId, Long> removals = new LinkedHashMap<>(4);
+    granted.forEach(
+        (voter, answer) -> {
+          if (answer instanceof Reported reported && reported.removals() != 0) {
+            removals.put(voter, reported.removals());
+          }
+        });
+    return removals;
   }
 
   /// The highest ballot that a refusal named.

@@ -123,7 +123,8 @@ public final class ExpirySweeper {
   }
 
   /// Has an expired value replaced with a tombstone. That needs only a quorum, so it also happens
-  /// while a voter is down or the partition moves.
+  /// while a voter is down or the partition moves. For a locked key, the round makes the proposer's
+  /// `LockMonitor` look after the lock.
   private boolean expire(
       StoredRegister stored, long overdueMillis, KeySteps steps, RegisterTurn turn) {
     Key key = stored.key();

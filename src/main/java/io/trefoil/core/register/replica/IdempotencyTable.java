@@ -33,6 +33,9 @@ import java.util.function.BiConsumer;
 /// A row repeats a result that has already been chosen. So rows need no Paxos round, and each voter
 /// removes its expired rows on its own.
 public final class IdempotencyTable {
+  /// The outcome of a transaction can be large. A request for more than this gets no answer,
+  /// because the answer would fit neither a packet nor the heap.
+  private static final int MAX_RECALLED_BYTES = 4 << 20;
 
   private final ReplicaTable replicaTable;
   private final RegisterStore store;
@@ -94,8 +97,10 @@ public final class IdempotencyTable {
       withRow(
           rowOf(recall, idempotency),
           (entry, later) -> {
-            found.addAll(entry.latest.dedupState().outcomes());
-            countdown.done(later);
+            if (StoredOutcome.replyBytes(found) <= MAX_RECALLED_BYTES) {
+              found.addAll(entry.latest.dedupState().outcomes());
+              countdown.done(later);
+            }
           },
           turn);
     }

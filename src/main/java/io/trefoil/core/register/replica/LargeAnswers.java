@@ -38,7 +38,7 @@ final class LargeAnswers {
   ///
   /// @param record the record that the answer contains
   void send(Peer to, Answer answer, Optional<Record> record, RegisterTurn turn) {
-    int bytes = record.isPresent() ? record.get().valueBytes() : 0;
+    int bytes = record.isPresent() ? record.get().payloadBytes() : 0;
     bytes +=
         answer instanceof RegisterMessage.Promised promise ? promise.dedupState().replyBytes() : 0;
     long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();

@@ -101,6 +101,9 @@ public final class Replica {
   /// off until the copying ends.
   private final Map<Integer, Map<Key, Tombstone>> copying = new TreeMap<>();
 
+  /// The current [Reported#removals] of each partition that has one.
+  private final Map<Integer, Long> removals = new LinkedHashMap<>();
+
   private final AnnouncedOperations announcedOperations = new AnnouncedOperations();
   private final LargeAnswers largeAnswers = new LargeAnswers();
   private final Retention retention;
@@ -267,10 +270,19 @@ public final class Replica {
   /// listing needs to see a tombstone only until the deletion is known to be chosen.
   private void unlist(Entry entry, Ballot ballot, RegisterTurn turn) {
     Register register = entry.latest;
-    if (register.accepted().equals(ballot)
-        && register.record().filter(record -> record.value().isEmpty()).isPresent()) {
+    if (register.accepted().equals(ballot) && isDeleted(register)) {
       store.write(new RegisterWrite.Unlisted(entry.partition, entry.key), _ -> {}, turn);
     }
+  }
+
+  private boolean isDeleted(Register register) {
+    return register
+        .record()
+        .filter(
+            record ->
+                record.value().isEmpty()
+                    && (record.lock().isEmpty() || !rules.contains(Rule.KEEP_LOCKED_TOMBSTONES)))
+        .isPresent();
   }
 
   /// Removes the tombstones whose delay is over and that are still safe to remove.
@@ -372,7 +384,7 @@ public final class Replica {
     return register.accepted().equals(ballot)
         && register.promised().equals(ballot)
         && entry.unpersisted == 0
-        && register.record().filter(record -> record.value().isEmpty()).isPresent()
+        && isDeleted(register)
         && directory
             .replicaSet(entry.partition)
             .filter(set -> !set.isMoving() && set.absent().isEmpty())
@@ -384,6 +396,7 @@ public final class Replica {
   private void collect(Entry entry, Ballot ballot, RegisterTurn turn) {
     var horizon = HybridTimestamp.ofMillis(entry.latest.lastMillis());
     Ballot floor = ballot.max(new Ballot(ballot.epoch(), horizon, NodeId.NONE, 0));
+    removals.remove(entry.partition);
     store.forget(
         entry,
         replicaTable.raise(entry.partition, rules.contains(Rule.RAISE_FLOOR) ? floor : Ballot.ZERO),
@@ -413,8 +426,15 @@ public final class Replica {
     }
     Optional<Record> sent = read.isForBallot() ? Optional.empty() : record;
     boolean isChosen = read.asksIfChosen() && isKnownChosen(entry, register.accepted());
+    long removed =
+        record.isEmpty() && read.kind() == OperationKind.TRANSACTION
+            ? removals.computeIfAbsent(entry.partition, _ -> clock.number())
+            : 0;
     largeAnswers.send(
-        from.peer(), new Reported(read.roundId(), register.accepted(), sent, isChosen), sent, turn);
+        from.peer(),
+        new Reported(read.roundId(), register.accepted(), sent, isChosen, removed),
+        sent,
+        turn);
   }
 
   /// Whether this node knows that a ballot of its register was chosen. The pending keys tell that
@@ -496,7 +516,8 @@ public final class Replica {
 
   /// Stores a proposal whose ballot has passed the checks, and marks the key as pending. A proposal
   /// that changes only the dedup state is not reported to watchers, and is stored even if the disk
-  /// is full, because it brings no new value.
+  /// is full, because it brings no new value. So is the write that ends a lock, because its
+  /// transaction has already committed.
   ///
   /// @return false if the proposal cannot be stored now, because the disk is full or the local
   ///   record [would be lost][#wouldBeLost]. No answer is sent, and the proposer asks again
@@ -508,7 +529,7 @@ public final class Replica {
             || !held.version().equals(record.version())
             || held.value().isPresent() != record.value().isPresent();
     long wallMillis = clock.wallMillis(turn.now());
-    if (refusesValues && isChange && record.visibleAt(wallMillis)
+    if (refusesValues && isChange && held.lock().isEmpty() && record.visibleAt(wallMillis)
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }

@@ -1,0 +1,165 @@
+package io.trefoil.api.kv;
+
+import io.smallrye.mutiny.Uni;
+import io.trefoil.api.access.Callers;
+import io.trefoil.api.http.Conditions;
+import io.trefoil.api.http.QueryParameters;
+import io.trefoil.api.http.RequestOptions;
+import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.http.ValueBody;
+import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.Caller;
+import io.trefoil.service.KeyService;
+import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
+import io.vertx.core.MultiMap;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// Carries out the operations of a batch atomically, as docs/reference/http.md describes.
+@Singleton
+@Path(TransactionResource.ROOT)
+public class TransactionResource {
+  /// The path of transactions.
+  public static final String ROOT = KeyValueRoute.ROOT + ":transaction";
+
+  private final KeyService service;
+  private final LimitSettings limits;
+  private final BatchFormat format;
+
+  @Inject
+  TransactionResource(KeyService service, TrefoilSettings settings) {
+    this.service = service;
+    this.limits = settings.limits();
+    this.format =
+        new BatchFormat(
+            Math.min(limits.batchRequests(), Operation.Transaction.MAX_SIZE),
+            "The transaction has %d operations; it must have 1 to %d.");
+  }
+
+  /// Applies all operations in the body, or none.
+  @POST
+  public Uni<Response> run(@Context RoutingContext context) {
+    RequestOptions options = optionsOf(context.request().headers());
+    QueryParameters.parse(RequestTarget.of(context).query(), List.of());
+    Function<Value, Uni<? extends Response>> work = body -> run(body, options, Callers.of(context));
+    return ValueBody.isCostly(context.request())
+        ? ValueBody.useInTurn(context, service, limits.batchBytes(), options.timeoutMillis(), work)
+        : ValueBody.use(context, service, limits.batchBytes(), work);
+  }
+
+  private static RequestOptions optionsOf(MultiMap headers) {
+    RequestOptions options = RequestOptions.ofBatch(headers);
+    if (Conditions.isIn(headers)) {
+      throw ProblemException.badRequest(
+          "A transaction has no condition; give its operations the fields ifMatch and ifNoneMatch.");
+    }
+    if (options.ack() == Request.Ack.ALL) {
+      throw ProblemException.badRequest(
+          "A transaction is acknowledged by a quorum; leave out the header Trefoil-Ack.");
+    }
+    return options;
+  }
+
+  private Uni<Response> run(Value body, RequestOptions options, Caller caller) {
+    var transaction = new OperationList(parse(body, options));
+    if (transaction.bytes() > Operation.Transaction.MAX_WRITE_BYTES) {
+      throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
+    }
+    Function<List<JsonObject>, Response> form = BatchFormat.answerTo(body);
+    return service
+        .transact(caller, options.request(transaction))
+        .map(
+            outcome ->
+                (Outcome.Transacted) OutcomeProblems.definite(outcome, transaction.mayWrite()))
+        .map(
+            outcome ->
+                outcome.isCommitted()
+                    ? form.apply(answers(transaction, outcome))
+                    : refusal(transaction, outcome));
+  }
+
+  private List<Request> parse(Value body, RequestOptions options) {
+    List<Request> operations = new ArrayList<>();
+    for (Object each : format.operations(body)) {
+      try {
+        operations.add(
+            BatchOperation.parseInTransaction(format.objectOf(each), options, limits).request());
+      } catch (ProblemException wrong) {
+        throw new ProblemException(
+            Problem.of(
+                wrong.problem().kind(),
+                "Operation %d: %s".formatted(operations.size(), wrong.problem().detail())));
+      }
+    }
+    return operations;
+  }
+
+  private static List<JsonObject> answers(OperationList transaction, Outcome.Transacted outcome) {
+    return IntStream.range(0, transaction.size())
+        .mapToObj(i -> answer(transaction.operations().get(i), outcome.outcomes().get(i)))
+        .toList();
+  }
+
+  private static JsonObject answer(Request operation, Outcome outcome) {
+    try {
+      return new BatchOperation(operation).answer(outcome);
+    } catch (ProblemException problem) {
+      return problem.problem().json(List.of());
+    }
+  }
+
+  /// The problem of a transaction whose operations have failed. The first of them gives it its
+  /// kind.
+  private static Response refusal(OperationList transaction, Outcome.Transacted outcome) {
+    List<Outcome> outcomes = outcome.outcomes();
+    int[] indexes =
+        IntStream.range(0, outcomes.size())
+            .filter(i -> !(outcomes.get(i) instanceof Outcome.Found))
+            .toArray();
+    var failed = new JsonArray();
+    for (int i : indexes) {
+      Request operation = transaction.operations().get(i);
+      failed.add(
+          new JsonObject()
+              .put("index", i)
+              .put("key", operation.operation().key().text())
+              .mergeIn(answer(operation, outcomes.get(i))));
+    }
+    ProblemKind kind =
+        outcomes.get(indexes[0]) instanceof Outcome.Invalid(var cause)
+                && cause != ChangeResult.Cause.OUT_OF_BOUNDS
+            ? OutcomeProblems.invalid(cause).problem().kind()
+            : ProblemKind.PRECONDITION_FAILED;
+    String detail =
+        "Operation %d on '%s'%s failed, so nothing was written."
+            .formatted(
+                indexes[0],
+                failed.getJsonObject(0).getString("key"),
+                indexes.length == 1 ? "" : " and %d more".formatted(indexes.length - 1));
+    return BatchFormat.response(
+        kind.status(),
+        Problem.MEDIA_TYPE,
+        Problem.of(kind, detail).json(List.of()).put("failed", failed).toBuffer());
+  }
+}

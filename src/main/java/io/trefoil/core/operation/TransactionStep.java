@@ -1,0 +1,65 @@
+package io.trefoil.core.operation;
+
+import io.trefoil.core.model.DecidedWrite;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.TransactionId;
+import java.util.List;
+import java.util.Optional;
+
+/// A change that a transaction makes to the lock of one key. Its result is `Written`, with the
+/// lock's version, or `Refused` if the key does not have the named lock.
+public sealed interface TransactionStep extends Operation.Change {
+  @Override
+  default Condition condition() {
+    return new Condition.Always();
+  }
+
+  /// The writes that the step carries.
+  default List<DecidedWrite> writes() {
+    return List.of();
+  }
+
+  /// Whether its sender needs to see the key's record, including the lock.
+  default boolean needsRecord() {
+    return this instanceof Lock || this instanceof Abort;
+  }
+
+  /// Waits until the key is free, and locks it.
+  ///
+  /// @param primary empty for the first lock of the transaction
+  /// @param idempotencies the Idempotency-Keys whose stored outcomes the answer must contain
+  record Lock(Key key, TransactionId owner, Optional<LockId> primary, List<Long> idempotencies)
+      implements TransactionStep {}
+
+  /// Stores the decision in the primary lock, which commits the transaction.
+  ///
+  /// @param writes at least one
+  record Commit(LockId primary, List<DecidedWrite> writes) implements TransactionStep {
+    @Override
+    public Key key() {
+      return primary.key();
+    }
+  }
+
+  /// Applies a write, and removes its lock.
+  record Release(DecidedWrite write) implements TransactionStep {
+    @Override
+    public Key key() {
+      return write.lock().key();
+    }
+
+    @Override
+    public List<DecidedWrite> writes() {
+      return List.of(write);
+    }
+  }
+
+  /// Removes a primary lock, unless it has a decision.
+  record Abort(LockId primary) implements TransactionStep {
+    @Override
+    public Key key() {
+      return primary.key();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.trefoil.core.register.proposer;
+
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Watches the locks that this node's proposer has seen, so that none stays for ever.
+///
+/// Most locks are gone within milliseconds, and cost no message. The coordinator of an older lock
+/// is asked regularly whether its transaction is still running. If it says no, or is silent for
+/// half a second, the lock is *abandoned*. That may be a mistake, which costs the transaction a
+/// retry.
+///
+/// Deadlocks are prevented by wound-wait (Rosenkrantz, Stearns and Lewis, 1978): a younger
+/// transaction waits for an older one, and an older one makes a younger one give up its locks.
+public final class LockMonitor {
+  static final Duration TICK = Duration.ofMillis(100);
+  static final int MAX_SILENT_TICKS = 5;
+
+  private final ProposerContext context;
+  private final Map<Key, Watched> watched = new LinkedHashMap<>();
+
+  /// The transactions that were asked at the last tick, and whether each is running, if it has
+  /// answered.
+  private Map<TransactionId, Optional<Boolean>> answers = new LinkedHashMap<>();
+
+  private boolean isTicking;
+
+  private static final class Watched {
+    final LockId id;
+    final LockId primary;
+    final TransactionId owner;
+    int silentTicks;
+
+    Watched(Key key, KeyLock lock) {
+      this.id = new LockId(key, lock.version());
+      this.primary = lock.primaryOf(key);
+      this.owner = lock.owner();
+    }
+  }
+
+  LockMonitor(ProposerContext context) {
+    this.context = context;
+  }
+
+  /// Notes the lock that a round leaves on its key, or that it leaves none.
+  void observe(Key key, Evaluation round, RegisterTurn turn) {
+    KeyLock lock = round.proposal().record().lock().orElse(null);
+    if (lock == null) {
+      watched.remove(key);
+      return;
+    }
+    Watched known = watched.get(key);
+    if (known == null || !known.id.version().equals(lock.version())) {
+      watched.put(key, new Watched(key, lock));
+      tickSoon(turn);
+    }
+    if (context.rules().contains(Rule.WOUND_YOUNGER) && holdsUpOlder(lock, round.postponed())) {
+      inquire(lock.owner(), true, turn);
+    }
+  }
+
+  private static boolean holdsUpOlder(KeyLock lock, List<Submission> waiting) {
+    return !waiting.isEmpty()
+        && waiting.stream()
+            .flatMap(each -> each.lockRequest().stream())
+            .anyMatch(request -> request.owner().compareTo(lock.owner()) < 0);
+  }
+
+  /// Handles the answer of a transaction's coordinator.
+  public void heard(RegisterMessage.Heartbeat heartbeat) {
+    answers.replace(heartbeat.transaction(), Optional.of(heartbeat.isRunning()));
+  }
+
+  /// Handles [RegisterAlarm.InquiriesDue].
+  ///
+  /// @return the abandoned locks by their primary lock. They are no longer watched
+  public Map<LockId, List<LockId>> tick(RegisterTurn turn) {
+    Map<LockId, List<LockId>> abandoned = new LinkedHashMap<>();
+    Map<TransactionId, Optional<Boolean>> asked = new LinkedHashMap<>();
+    for (Watched lock : List.copyOf(watched.values())) {
+      Optional<Boolean> isRunning = answers.getOrDefault(lock.owner, Optional.empty());
+      boolean isNew = lock.silentTicks == 0;
+      lock.silentTicks = isRunning.isPresent() ? 1 : lock.silentTicks + 1;
+      if (!isRunning.orElseGet(() -> mayBeRunning(lock, turn))) {
+        watched.remove(lock.id.key());
+        abandoned.computeIfAbsent(lock.primary, _ -> new ArrayList<>()).add(lock.id);
+      } else if (!isNew) {
+        asked.put(lock.owner, Optional.empty());
+      }
+    }
+    answers = asked;
+    asked.keySet().forEach(owner -> inquire(owner, false, turn));
+    isTicking = false;
+    tickSoon(turn);
+    return abandoned;
+  }
+
+  /// An overloaded coordinator answers late. Aborting its transactions would only add to its load.
+  private boolean mayBeRunning(Watched lock, RegisterTurn turn) {
+    long sinceNanos = turn.nanos() - MAX_SILENT_TICKS * TICK.toNanos();
+    return lock.silentTicks < MAX_SILENT_TICKS
+        || context.trips().showsLife(lock.owner.coordinator(), sinceNanos, turn.now());
+  }
+
+  private void inquire(TransactionId owner, boolean mustYield, RegisterTurn turn) {
+    turn.send(
+        context.directory().peer(owner.coordinator()),
+        new RegisterMessage.Inquire(owner, mustYield));
+  }
+
+  private void tickSoon(RegisterTurn turn) {
+    if (!isTicking && !watched.isEmpty()) {
+      isTicking = true;
+      turn.wake(new RegisterAlarm.InquiriesDue(), TICK);
+    }
+  }
+}

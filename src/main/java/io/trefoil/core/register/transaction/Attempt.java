@@ -1,0 +1,232 @@
+package io.trefoil.core.register.transaction;
+
+import io.trefoil.core.admission.AdaptiveLimit;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DecidedWrite;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.TransactionStep;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.quorum.Deadline;
+import io.trefoil.core.register.quorum.RoundTrip;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// One attempt to run a group of transactions, by two-phase locking and a commit in one register:
+/// 1. **Lock** the first key. This is the primary lock.
+/// 2. **Lock** all other keys at once. Each of these locks names the primary lock.
+/// 3. **Decide.** Run the transactions on the records that came with the locks ([Decision]).
+/// 4. **Commit.** Store all writes in the primary lock, if it is still there. Answer the clients.
+/// 5. **Release** the other keys with their writes, and then the first key.
+///
+/// Another node frees a lock of ours only after the primary lock has a decision or is gone, and a
+/// lock that is gone never returns. So if the commit finds the primary lock, all other locks are
+/// still held too, and the records that we have read are current.
+///
+/// Source: Peng and Dabek, Large-scale Incremental Processing Using Distributed Transactions and
+/// Notifications (Percolator), 2010.
+final class Attempt {
+  private final TransactionSteps steps;
+  private final TransactionId id;
+  private final TransactionGroup group;
+  private final Consumer<RegisterTurn> ended;
+  private final Decision decision;
+  private final OptionalLong trace;
+
+  /// The locks that were granted and are not being released. The first is the primary lock.
+  private final List<LockId> locks = new ArrayList<>();
+
+  private final Set<TransactionSteps.Step> lockRequests = new LinkedHashSet<>();
+
+  /// False once the attempt has given up, or has begun to commit.
+  private boolean isLocking = true;
+
+  /// The five steps above are one task, and each release after [#giveUp] is another.
+  private int openTasks = 1;
+
+  /// @param ended runs when no step is under way any more
+  Attempt(
+      TransactionSteps steps,
+      TransactionId id,
+      TransactionGroup group,
+      Consumer<RegisterTurn> ended) {
+    this.steps = steps;
+    this.id = id;
+    this.group = group;
+    this.ended = ended;
+    this.decision = new Decision(steps.context);
+    this.trace = group.members.getFirst().operation.topic.client();
+  }
+
+  void begin(RegisterTurn turn) {
+    Key first = group.keys.first();
+    var others =
+        new FanOut<>(group.keys.tailSet(first, false), () -> isLocking, this::lock, this::decide);
+    lock(first, others::run, turn);
+  }
+
+  private void lock(Key key, Consumer<RegisterTurn> done, RegisterTurn turn) {
+    Optional<LockId> primary = locks.isEmpty() ? Optional.empty() : Optional.of(locks.getFirst());
+    var request = new TransactionStep.Lock(key, id, primary, group.idempotenciesAt(key));
+    RoundTrip.Topic topic = steps.topic(key, TransactionSteps.ownDeadline(turn), trace);
+    lockRequests.add(
+        steps.send(
+            request,
+            topic,
+            (step, later) -> {
+              lockRequests.remove(step);
+              locked(key, step, later);
+              done.accept(later);
+            },
+            turn));
+  }
+
+  private void locked(Key key, TransactionSteps.Step step, RegisterTurn turn) {
+    Optional<KeyLock> lock =
+        step.record().flatMap(Record::lock).filter(held -> held.owner().equals(id));
+    if (lock.isEmpty()) {
+      step.failure()
+          .filter(Outcome.Reason.NotReady.class::isInstance)
+          .ifPresent(reason -> group.members.forEach(each -> each.fail(reason, turn)));
+      giveUp(turn);
+      return;
+    }
+    locks.add(new LockId(key, lock.get().version()));
+    if (!isLocking) {
+      releaseUnchanged(turn);
+      return;
+    }
+    Record record = step.record().orElseThrow();
+    decision.read(key, group.needsValue(key) ? record : record.withoutContent(), step.recalled());
+    if (decision.readBytes() > Operation.Transaction.MAX_READ_BYTES) {
+      readTooMuch(turn);
+    }
+  }
+
+  private void readTooMuch(RegisterTurn turn) {
+    if (group.members.size() == 1) {
+      group
+          .members
+          .getFirst()
+          .answer(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE), turn);
+    }
+    group.members.forEach(each -> each.runsAlone = true);
+    giveUp(turn);
+  }
+
+  /// Even results without a write need the commit, which proves that the locks were held. If no
+  /// other key is written, the release of the primary lock serves as the commit.
+  private void decide(RegisterTurn turn) {
+    if (isLocking) {
+      group.members.forEach(each -> decision.run(each, turn));
+    }
+    Optional<Deadline> deadline = decision.deadline();
+    if (deadline.isEmpty()) {
+      giveUp(turn);
+      taskEnded(turn);
+      return;
+    }
+    isLocking = false;
+    LockId primary = locks.getFirst();
+    List<DecidedWrite> writes =
+        locks.stream().map(decision::writeOf).filter(DecidedWrite::hasEffect).toList();
+    List<DecidedWrite> stored =
+        writes.stream().allMatch(write -> write.lock().equals(primary)) ? List.of() : writes;
+    TransactionStep commit =
+        stored.isEmpty()
+            ? new TransactionStep.Release(decision.writeOf(primary))
+            : new TransactionStep.Commit(primary, stored);
+    steps.send(
+        commit,
+        steps.topic(primary.key(), deadline.get(), trace),
+        (step, later) -> commitEnded(step, stored, later),
+        turn);
+  }
+
+  private void commitEnded(
+      TransactionSteps.Step commit, List<DecidedWrite> stored, RegisterTurn turn) {
+    if (commit.isDone()) {
+      committed(commit, stored, turn);
+    } else if (commit.outcome() instanceof Outcome.Unknown(var reason)) {
+      steps.send(
+          new TransactionStep.Abort(locks.getFirst()),
+          (abort, later) -> abortEnded(abort, reason, later),
+          turn);
+    } else {
+      aborted(turn);
+    }
+  }
+
+  /// The commit had no answer, and we have tried to abort. If the primary lock was already gone,
+  /// another node has either aborted or completed the transaction, and we cannot tell which
+  /// ([Rule#DOUBT_LOST_COMMITS]). The [LockResolver] then frees the remaining locks.
+  private void abortEnded(TransactionSteps.Step abort, Outcome.Reason reason, RegisterTurn turn) {
+    List<DecidedWrite> stored = abort.decisionOf(locks.getFirst());
+    if (!stored.isEmpty()) {
+      committed(abort, stored, turn);
+    } else if (abort.isDone() || !steps.context.rules().contains(Rule.DOUBT_LOST_COMMITS)) {
+      aborted(turn);
+    } else {
+      decision.unknown(reason, turn);
+      taskEnded(turn);
+    }
+  }
+
+  private void committed(
+      TransactionSteps.Step proof, List<DecidedWrite> stored, RegisterTurn turn) {
+    decision.committed(proof.acknowledgements(), turn);
+    steps.complete(locks.getFirst(), stored, locks, this::taskEnded, turn);
+  }
+
+  private void aborted(RegisterTurn turn) {
+    decision.aborted();
+    releaseUnchanged(turn);
+    taskEnded(turn);
+  }
+
+  /// Frees all locks, including those that are granted later. Does nothing once the commit has
+  /// begun, because the attempt then waits for nobody.
+  void giveUp(RegisterTurn turn) {
+    if (isLocking) {
+      isLocking = false;
+      releaseUnchanged(turn);
+    }
+  }
+
+  private void releaseUnchanged(RegisterTurn turn) {
+    openTasks++;
+    steps.release(
+        locks.stream().map(DecidedWrite::nothing).toList(), (_, later) -> taskEnded(later), turn);
+    locks.clear();
+  }
+
+  private void taskEnded(RegisterTurn turn) {
+    if (--openTasks == 0) {
+      ended.accept(turn);
+    }
+  }
+
+  /// Whether it waits for another transaction, and holds no large values meanwhile.
+  boolean isHeldUp() {
+    return AdaptiveLimit.weightOf(decision.readBytes()) == 1
+        && lockRequests.stream().anyMatch(TransactionSteps.Step::isHeldUp);
+  }
+
+  /// Whether it collects locks in vain: all clients have timed out, or a key has lost its quorum.
+  boolean isHopeless() {
+    return isLocking
+        && (group.members.stream().allMatch(OpenTransaction::isAnswered)
+            || steps.missingQuorum(group.keys).isPresent());
+  }
+}

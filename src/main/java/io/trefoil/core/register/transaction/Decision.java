@@ -1,0 +1,168 @@
+package io.trefoil.core.register.transaction;
+
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.DecidedWrite;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Workspace;
+import io.trefoil.core.register.proposer.Fingerprint;
+import io.trefoil.core.register.proposer.ProposerContext;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.quorum.Deadline;
+import io.trefoil.core.register.quorum.RoundTrips;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Runs the transactions of an [Attempt] one after the other, on the records of its locked keys. It
+/// collects their writes, and keeps their results until the commit has ended.
+///
+/// A committed write must not fail at its key. So whatever could prevent it is checked here.
+final class Decision {
+  private final ProposerContext context;
+  private final Map<Key, Record> records = new LinkedHashMap<>();
+  private final Set<Key> written = new LinkedHashSet<>();
+
+  /// For each key, the outcomes that it has, and those that it must store.
+  private final Map<Key, List<StoredOutcome>> recalled = new LinkedHashMap<>();
+
+  private final Map<Key, List<StoredOutcome>> remembered = new LinkedHashMap<>();
+  private final Map<OpenTransaction, ChangeResult> results = new LinkedHashMap<>();
+  private int readBytes;
+  private long storedBytes;
+
+  Decision(ProposerContext context) {
+    this.context = context;
+  }
+
+  /// Adds a locked key.
+  void read(Key key, Record record, List<StoredOutcome> outcomes) {
+    records.put(key, record);
+    recalled.put(key, outcomes);
+    readBytes += record.valueBytes();
+  }
+
+  /// The size of the values that were read, in bytes.
+  int readBytes() {
+    return readBytes;
+  }
+
+  /// Runs a transaction after the earlier ones. If its writes do not fit into the decision any
+  /// more, it is left for the next attempt.
+  void run(OpenTransaction transaction, RegisterTurn turn) {
+    if (context.trips().isTooLate(transaction.operation.deadline(), turn.now())) {
+      transaction.fail(new Outcome.Reason.TimedOut(), turn);
+    }
+    if (transaction.isAnswered() || replay(transaction)) {
+      return;
+    }
+    var workspace = new Workspace(records, context.clock().wallMillis(turn.now()));
+    ChangeResult result = transaction.run(workspace);
+    if (!result.isSuccess()) {
+      workspace.written().clear();
+    }
+    obstacle(workspace.written(), turn.now()).ifPresent(reason -> transaction.fail(reason, turn));
+    long bytes = OpenTransaction.writtenBytes(workspace) + result.replyBytes();
+    if (!transaction.isAnswered()
+        && (results.isEmpty() || storedBytes + bytes <= Operation.Transaction.MAX_WRITE_BYTES)) {
+      storedBytes += bytes;
+      include(transaction, result, workspace);
+    }
+  }
+
+  /// Takes the stored result if the transaction's Idempotency-Key was used before, perhaps in this
+  /// very attempt.
+  private boolean replay(OpenTransaction transaction) {
+    Key key = transaction.function.key();
+    Optional<StoredOutcome> before =
+        Stream.concat(recalled.get(key).stream(), remembered.getOrDefault(key, List.of()).stream())
+            .filter(each -> each.idempotency() == transaction.idempotency())
+            .findFirst();
+    before.ifPresent(
+        found ->
+            results.put(
+                transaction, found.replayFor(Fingerprint.of(transaction.operation.request))));
+    return before.isPresent();
+  }
+
+  /// Why the cluster cannot take some writes now.
+  private Optional<Outcome.Reason> obstacle(Map<Key, Record> writes, Now now) {
+    RoundTrips trips = context.trips();
+    for (Map.Entry<Key, Record> write : writes.entrySet()) {
+      long expiry = write.getValue().expiresAtMillis();
+      if (expiry != 0
+          && expiry != records.get(write.getKey()).expiresAtMillis()
+          && trips.lacksTime(now)) {
+        return Optional.of(new Outcome.Reason.TimeUnknown());
+      }
+      List<NodeId> full =
+          trips.live().tooManyFull(trips.voters(context.directory().partitionOf(write.getKey())));
+      if (!full.isEmpty() && write.getValue().value().isPresent()) {
+        return Optional.of(new Outcome.Reason.DiskFull(full));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void include(OpenTransaction transaction, ChangeResult result, Workspace workspace) {
+    results.put(transaction, result);
+    records.putAll(workspace.written());
+    written.addAll(workspace.written().keySet());
+    transaction.operation.mayBeApplied = !workspace.written().isEmpty();
+    if (transaction.idempotency() != 0) {
+      var outcome =
+          new StoredOutcome(
+              transaction.idempotency(),
+              Fingerprint.of(transaction.operation.request),
+              context.retention().endMillis(workspace.wallMillis()),
+              result);
+      remembered.computeIfAbsent(transaction.function.key(), _ -> new ArrayList<>()).add(outcome);
+    }
+  }
+
+  /// Until when the commit may begin: the first deadline of its transactions. Empty if it has none.
+  Optional<Deadline> deadline() {
+    return results.keySet().stream()
+        .map(each -> each.operation.deadline())
+        .min(Comparator.comparingLong(Deadline::nanos));
+  }
+
+  /// What happens to the key of a lock.
+  DecidedWrite writeOf(LockId lock) {
+    Key key = lock.key();
+    Optional<Record> record =
+        written.contains(key)
+            ? Optional.of(records.get(key).withLock(Optional.empty()))
+            : Optional.empty();
+    return new DecidedWrite(lock, record, remembered.getOrDefault(key, List.of()));
+  }
+
+  /// Gives the clients their results.
+  void committed(int acknowledgements, RegisterTurn turn) {
+    results.forEach((each, result) -> each.answer(Outcome.of(result, acknowledgements), turn));
+  }
+
+  /// Notes that nothing took effect.
+  void aborted() {
+    results.keySet().forEach(each -> each.operation.mayBeApplied = false);
+  }
+
+  /// Ends the transactions that have writes as unknown. The others can safely run again.
+  void unknown(Outcome.Reason reason, RegisterTurn turn) {
+    results.keySet().stream()
+        .filter(each -> each.operation.mayBeApplied)
+        .forEach(each -> each.fail(reason, turn));
+  }
+}

@@ -1,0 +1,163 @@
+package io.trefoil.core.register.transaction;
+
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.register.coordinator.OpenOperation;
+import io.trefoil.core.register.proposer.ProposerContext;
+import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.register.protocol.RegisterTurn;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Runs the transactions of this node's clients (docs/internals/protocols/transactions.md).
+///
+/// Each key belongs to at most one [Attempt] of this node. Transactions that need such a key wait
+/// here, without any lock, and then run together as a [TransactionGroup]. No group overtakes an
+/// older one with which it shares a key. A transaction that only reads first tries a
+/// [ConsistentRead].
+public final class TransactionScheduler {
+  /// While this many transactions wait, further ones that would have to wait are refused.
+  private static final int MAX_WAITING = 1_024;
+
+  private final TransactionSteps steps;
+  private final ProposerContext context;
+
+  /// The transactions without an answer, by number.
+  private final Map<Long, OpenTransaction> open = new LinkedHashMap<>();
+
+  private final SortedMap<Long, OpenTransaction> waiting = new TreeMap<>();
+  private final Map<TransactionId, Attempt> attempts = new LinkedHashMap<>();
+
+  /// The keys of the attempts.
+  private final Set<Key> taken = new LinkedHashSet<>();
+
+  /// The keys of the waiting transactions.
+  private Set<Key> wanted = new LinkedHashSet<>();
+
+  public TransactionScheduler(TransactionSteps steps) {
+    this.steps = steps;
+    this.context = steps.context;
+  }
+
+  /// Starts a transaction, which is answered by its deadline.
+  public void begin(OpenOperation operation, RegisterTurn turn) {
+    var transaction =
+        new OpenTransaction(
+            context.clock().number(),
+            context.clock().wallMillis(turn.now()),
+            operation,
+            open::remove);
+    open.put(transaction.number, transaction);
+    turn.wakeAt(new RegisterAlarm.TransactionDue(transaction.number), operation.deadline().nanos());
+    if (transaction.function.mayWrite()) {
+      startOrQueue(transaction, turn);
+    } else {
+      new ConsistentRead(steps, transaction, later -> startOrQueue(transaction, later)).begin(turn);
+    }
+  }
+
+  private void startOrQueue(OpenTransaction transaction, RegisterTurn turn) {
+    if (!canRun(transaction, turn)) {
+      return;
+    }
+    if (areFree(transaction.keys())) {
+      start(new TransactionGroup(transaction), turn);
+    } else if (waiting.size() < MAX_WAITING) {
+      queue(transaction);
+    } else {
+      transaction.fail(new Outcome.Reason.Overloaded(), turn);
+    }
+  }
+
+  /// Fails a transaction at once if one of its keys has no quorum. It would hold up the clients of
+  /// its other keys.
+  private boolean canRun(OpenTransaction transaction, RegisterTurn turn) {
+    steps.missingQuorum(transaction.keys()).ifPresent(reason -> transaction.fail(reason, turn));
+    return !transaction.isAnswered();
+  }
+
+  private boolean areFree(Set<Key> keys) {
+    return Collections.disjoint(taken, keys) && Collections.disjoint(wanted, keys);
+  }
+
+  private void queue(OpenTransaction transaction) {
+    waiting.put(transaction.number, transaction);
+    wanted.addAll(transaction.keys());
+    transaction.operation.setAsideWhile(() -> true);
+  }
+
+  private void start(TransactionGroup group, RegisterTurn turn) {
+    var id =
+        new TransactionId(
+            group.members.getFirst().sinceMillis, context.self(), context.clock().number());
+    var attempt = new Attempt(steps, id, group, later -> ended(id, group, later));
+    attempts.put(id, attempt);
+    taken.addAll(group.keys);
+    for (OpenTransaction each : group.members) {
+      waiting.remove(each.number);
+      each.operation.setAsideWhile(attempt::isHeldUp);
+    }
+    attempt.begin(turn);
+  }
+
+  /// An attempt needs its keys no longer. Those of its transactions that have no answer certainly
+  /// had no effect, and run again.
+  private void ended(TransactionId id, TransactionGroup group, RegisterTurn turn) {
+    attempts.remove(id);
+    group.keys.forEach(taken::remove);
+    for (OpenTransaction each : group.members) {
+      if (!each.isAnswered() && canRun(each, turn)) {
+        queue(each);
+      }
+    }
+    if (!Collections.disjoint(wanted, group.keys)) {
+      startWaiting(turn);
+    }
+  }
+
+  private void startWaiting(RegisterTurn turn) {
+    wanted = new LinkedHashSet<>();
+    for (TransactionGroup group : TransactionGroup.of(waiting.values())) {
+      if (areFree(group.keys)) {
+        start(group, turn);
+      } else {
+        wanted.addAll(group.keys);
+      }
+    }
+  }
+
+  /// Handles [RegisterAlarm.TransactionDue].
+  public void timedOut(long number, RegisterTurn turn) {
+    OpenTransaction transaction = open.get(number);
+    if (transaction == null) {
+      return;
+    }
+    Outcome.Reason otherwise =
+        transaction.operation.isSetAside()
+            ? new Outcome.Reason.Locked()
+            : new Outcome.Reason.TimedOut();
+    transaction.fail(steps.missingQuorum(transaction.keys()).orElse(otherwise), turn);
+    if (waiting.remove(number) != null) {
+      startWaiting(turn);
+    }
+  }
+
+  /// Answers a proposer that watches a lock of this node.
+  public void inquired(Peer from, RegisterMessage.Inquire inquiry, RegisterTurn turn) {
+    Attempt attempt = attempts.get(inquiry.transaction());
+    if (!inquiry.mustYield()) {
+      turn.send(from, new RegisterMessage.Heartbeat(inquiry.transaction(), attempt != null));
+    }
+    if (attempt != null && (inquiry.mustYield() || attempt.isHopeless())) {
+      attempt.giveUp(turn);
+    }
+  }
+}
