@@ -38,6 +38,16 @@ paths:
           description: The whole number to add. There is no body then.
           schema: {type: integer, format: int64}
           x-sample: 1
+        - name: min
+          in: query
+          description: With `add`, the lowest sum that is allowed. A lower one is refused with 412.
+          schema: {type: integer, format: int64}
+          x-sample: 0
+        - name: max
+          in: query
+          description: With `add`, the highest sum that is allowed.
+          schema: {type: integer, format: int64}
+          x-sample: 100
         - name: expire
           in: query
           description: How long the value lives from now on, as in `Trefoil-TTL`, or `never`. There is no body then.
@@ -449,6 +459,60 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Encoded'}
         '429': {$ref: '#/components/responses/Overloaded'}
+  /v1/kv:transaction:
+    post:
+      operationId: runTransaction
+      tags: [Keys and values]
+      summary: Carry out several operations atomically
+      description: |
+        Applies all operations of a batch at one instant, or none. They take effect in their order, and
+        each sees the earlier ones. A GET with `ifMatch` or `ifNoneMatch` only checks its condition.
+        Reading or deleting an absent key is no failure. A transaction may read 4 MiB of values, and write
+        1 MiB. Its operations take no `idempotencyKey`; use the header.
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody: {$ref: '#/components/requestBodies/Batch'}
+      responses:
+        '200':
+          description: The transaction is committed. There is one outcome for each operation.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchOutcomes'}
+              example:
+                outcomes:
+                  - status: 204
+                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.2
+                    acknowledgements: 2
+            application/x-ndjson:
+              schema: {type: string}
+              example: |
+                {"status":204,"version":"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.2","acknowledgements":2}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/TooSlow'}
+        '409':
+          description: An addition found no number, or its sum has more than 64 bits. `failed` names it.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example:
+                type: urn:trefoil:problem:not-a-number
+                title: The key's value is not a number
+                status: 409
+                detail: Operation 0 on 'greetings/fr' failed, so nothing was written.
+                outcome: refused
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Encoded'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/DiskFull'}
   /v1/cluster:
     get:
       operationId: getCluster
@@ -1256,12 +1320,21 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
-          example:
-            type: urn:trefoil:problem:precondition-failed
-            title: The condition does not hold
-            status: 412
-            detail: The key has no value, but the condition requires one.
-            outcome: refused
+          examples:
+            precondition-failed:
+              value:
+                type: urn:trefoil:problem:precondition-failed
+                title: The condition does not hold
+                status: 412
+                detail: The key has no value, but the condition requires one.
+                outcome: refused
+            out-of-bounds:
+              value:
+                type: urn:trefoil:problem:out-of-bounds
+                title: The sum is outside min and max
+                status: 412
+                detail: The sum would be below min or above max. Nothing was changed.
+                outcome: refused
     Unauthenticated:
       description: The node has a token file, and the request has no valid token. Nothing was done.
       content:
@@ -1458,6 +1531,23 @@ components:
         version:
           description: The current version of the key's value, as in its ETag.
           type: string
+        failed:
+          description: The operations that made a transaction fail, each with its own problem.
+          type: array
+          items: {$ref: '#/components/schemas/FailedOperation'}
+    FailedOperation:
+      description: An operation of a transaction, and why it failed.
+      type: object
+      required: [index, key, type, title, status, detail, outcome]
+      properties:
+        index: {type: integer, description: 'Its position in the request, from 0.'}
+        key: {type: string, description: Its key.}
+        type: {type: string, description: As in a problem.}
+        title: {type: string, description: As in a problem.}
+        status: {type: integer, description: The status that it would have as a request of its own.}
+        detail: {type: string, description: As in a problem.}
+        outcome: {type: string, description: As in a problem.}
+        version: {type: string, description: The version that the operation found.}
     KeyPage:
       description: One page of keys, or their number.
       type: object
@@ -1546,6 +1636,8 @@ components:
           type: string
           description: For a PUT that restores a saved value, in place of `ttl`. It may be above `trefoil.limits.ttl`.
         add: {type: integer, format: int64, description: 'With POST, the number to add.'}
+        min: {type: integer, format: int64, description: 'With `add`, the lowest sum that is allowed.'}
+        max: {type: integer, format: int64, description: 'With `add`, the highest sum that is allowed.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
         ifMatch: {type: string, description: '`*`, or the version that the key must have.'}
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}

@@ -3,10 +3,13 @@ package io.trefoil.runtime;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.description.ExampleViews;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
@@ -21,8 +24,8 @@ import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
-import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.operation.WatchEvent;
+import io.trefoil.core.operation.Workspace;
 import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.KeyView;
@@ -358,8 +361,7 @@ public class FakeFacade extends NodeFacade {
   private Outcome apply(Request request) {
     Optional<Record> current = Optional.ofNullable(records.get(request.operation().key()));
     return switch (request.operation()) {
-      case Operation.Check _, Operation.Transaction _, TransactionStep _ ->
-          throw new UnsupportedOperationException("tests of transactions need a real node");
+      case Operation.Transaction transaction -> apply(transaction);
       case Get _ -> new Found(current, MILLIS);
       case Operation.Call call when call.condition().holdsFor(current, MILLIS) ->
           store(
@@ -373,8 +375,33 @@ public class FakeFacade extends NodeFacade {
               ((Operation.BuiltIn) change)
                   .apply(current, request.ttlMillis() == 0 ? 0 : MILLIS + request.ttlMillis()));
       case Operation.Change _ -> new Refused(current.map(Record::version));
-      case Inspect _ -> throw new IllegalArgumentException("no client asks for this");
+      case Inspect _, Operation.Check _ ->
+          throw new IllegalArgumentException("no client asks for this");
     };
+  }
+
+  private Outcome apply(Operation.Transaction transaction) {
+    var lock =
+        new KeyLock(new TransactionId(MILLIS, ID, draws), draw(), Optional.empty(), List.of());
+    Map<Key, Record> locked = new HashMap<>();
+    transaction
+        .keys()
+        .forEach(
+            key ->
+                locked.put(
+                    key,
+                    records
+                        .getOrDefault(key, Record.tombstone(Version.NONE))
+                        .withLock(Optional.of(lock))));
+    var workspace = new Workspace(locked, MILLIS);
+    ChangeResult result = transaction.run(workspace);
+    if (result.isSuccess()) {
+      workspace
+          .written()
+          .keySet()
+          .forEach(key -> records.compute(key, (_, _) -> workspace.get(key).orElse(null)));
+    }
+    return Outcome.of(result, 2);
   }
 
   private Outcome store(Key key, Operation.Update update) {

@@ -7,6 +7,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.IntervalCounts;
@@ -15,6 +16,7 @@ import io.trefoil.core.model.report.ReportMessage.PathQuery;
 import io.trefoil.core.model.report.ReportMessage.PathReply;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.node.Node;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.CommandResult;
@@ -92,7 +94,11 @@ public final class ClusterReports implements NodeListener {
   @Override
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
     long interval = millis() / IntervalCounts.MILLIS;
-    exchange.ownOperations().count(interval, request.operation().kind(), outcome, nanos);
+    OperationKind kind =
+        request.operation() instanceof Operation.Transaction transaction && !transaction.mayWrite()
+            ? OperationKind.READ
+            : request.operation().kind();
+    exchange.ownOperations().count(interval, kind, outcome, nanos);
     meter.count(outcome);
   }
 

@@ -279,6 +279,28 @@ class TokensTest extends ApiTest {
         .body("outcomes[2].status", equalTo(403));
   }
 
+  @Test
+  void aTransactionNeedsTheRightForEveryKey() {
+    String body =
+"""
+{"operations": [
+  {"method": "PUT", "key": "orders/whole", "value": "x"},
+  {"method": "GET", "key": "%s", "ifNoneMatch": "*"}]}
+""";
+
+    as("shop")
+        .body(body.formatted("customers/none"))
+        .post("/v1/kv:transaction")
+        .then()
+        .statusCode(403);
+    as("shop").get("/v1/kv/orders/whole").then().statusCode(404);
+    as("shop")
+        .body(body.formatted("orders/none"))
+        .post("/v1/kv:transaction")
+        .then()
+        .statusCode(200);
+  }
+
   /// There is one such line a second at most.
   @Test
   void otherRefusalsHideNoRefusedAdminCommand() {

@@ -32,12 +32,16 @@ import org.junit.jupiter.api.Test;
 class DescribedStatusesTest extends ApiTest {
 
   /// What takes a test of its own: uploads that do not arrive, or are too many (`ValueBodyTest`), a
-  /// stream without an end (`EventsTest`), and many requests at once (`ManyAtOnceTest`).
+  /// stream without an end (`EventsTest`), failed transactions (`TransactionTest`), and many
+  /// requests at once (`ManyAtOnceTest`).
   private static final Set<String> ELSEWHERE =
       Set.of(
           "POST /v1/kv/{key} 408",
           "PUT /v1/kv/{key} 408",
           "POST /v1/kv:batch 408",
+          "POST /v1/kv:transaction 408",
+          "POST /v1/kv:transaction 409",
+          "POST /v1/kv:transaction 412",
           "POST /v1/kv:batch 429",
           "GET /v1/cluster/events 200",
           "GET /v1/cluster/events 429",
@@ -108,7 +112,8 @@ class DescribedStatusesTest extends ApiTest {
           default -> "";
         };
     switch (operation.path()) {
-      case "/v1/kv:batch" -> request.body("{\"operations\":[{\"method\":\"GET\",\"key\":\"k\"}]}");
+      case "/v1/kv:batch", "/v1/kv:transaction" ->
+          request.body("{\"operations\":[{\"method\":\"GET\",\"key\":\"k\"}]}");
       case "/v1/cluster:preview" -> request.body("{\"leave\":\"node-b\"}");
       case "/v1/cluster/replication" -> request.body("{\"replication\":5}");
       case "/v1/cluster/council:force" ->

@@ -69,7 +69,7 @@ class TransactionRulesTest extends TransactionScript {
     network.ask(3, transaction(delete(A)));
     network.ask(3, transfer(1).within(100));
     Held held = freezeAt(step(Commit.class, A), transfer(5).within(4_000), 3);
-    network.packets.addAll(held.packets());
+    held.packets().forEach(network::deliver);
     assertEquals(List.of("-6", "6"), balances(OTHERS));
 
     Outcome outcome = await(held.number(), ALL);

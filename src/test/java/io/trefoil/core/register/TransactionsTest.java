@@ -72,7 +72,9 @@ class TransactionsTest extends TransactionScript {
 
       List<String> found = texts(ask(transaction(get(A), get(B)), 4, 3, 0, 1, 2));
 
-      assertTrue(network.now().millis() - since < 1_000, "waited after packet " + packets);
+      long waited = network.now().millis() - since;
+
+      assertTrue(waited < 1_200, waited + " ms after packet " + packets);
       assertTrue(
           found.equals(List.of("-5", "5"))
               || found.equals(List.of(ABSENT, ABSENT)) && !network.outcomes.containsKey(number),

@@ -165,12 +165,12 @@ final class Turmoil
     return turmoil;
   }
 
-  /// The same, with transactions among the operations. They need many more messages, so time passes
-  /// less often while packets are under way.
+  /// The same, with transactions among the operations. They need many more messages, so most steps
+  /// only deliver packets and sync disks.
   static Turmoil transacting(long seed, Set<Rule> rules, boolean moves) {
     Turmoil turmoil = repeating(seed, rules, moves);
     turmoil.hasTransactions = true;
-    turmoil.freezes++;
+
     return turmoil;
   }
 
@@ -208,6 +208,14 @@ final class Turmoil
   }
 
   private void step(Site site) {
+    if (hasTransactions && random.nextInt(5) > 0 && !packets.isEmpty()) {
+      deliver();
+      site.syncSome();
+      return;
+    }
+    if (hasTransactions && random.nextInt(10) > 0 && packets.isEmpty()) {
+      sites.stream().filter(Site::isRunning).forEach(Site::syncSome);
+    }
     int dice = random.nextInt(1_000);
     if (dice < (isRepeating ? 30 : 60) && left > 0 && waiting.size() < 3) {
       site.ask();
@@ -222,8 +230,7 @@ final class Turmoil
       move(site);
     } else if (dice < (moves ? 330 : 250)) {
       site.syncSome();
-    } else if (dice < (moves ? 400 : 330) - (hasTransactions ? 60 : 0)
-        || packets.isEmpty() && !site.isWriting()) {
+    } else if (dice < (moves ? 400 : 330) || packets.isEmpty() && !site.isWriting()) {
       advanceUntilSomethingNew();
     } else if (packets.isEmpty()) {
       site.syncSome();

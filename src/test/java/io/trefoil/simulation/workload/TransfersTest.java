@@ -45,7 +45,6 @@ class TransfersTest {
         "all are served",
         () -> Arrays.stream(served).min().orElseThrow() >= 5);
 
-    System.out.println(accounts + " " + Arrays.toString(served) + " longest " + longestNanos / 1e6);
     assertEquals(List.of(), cluster.world.violations());
   }
 
@@ -59,8 +58,7 @@ class TransfersTest {
     Arrays.fill(served, 0);
     cluster.await(Duration.ofSeconds(5), "transfers go on", () -> served[0] > 5 && served[1] > 5);
 
-    System.out.println(" longest " + longestNanos / 1e6);
-    assertTrue(longestNanos < 1_500_000_000, () -> "virtual ns: " + longestNanos);
+    assertTrue(longestNanos < 1_200_000_000, () -> "virtual ns: " + longestNanos);
   }
 
   /// Three more clients read one account, write one, and read all.
