@@ -657,41 +657,98 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
-  /v1/cluster/partitions/{partition}/keys:
-    parameters:
-      - name: partition
-        in: path
-        required: true
-        description: The partition's number, from 0.
-        schema: {type: integer, minimum: 0}
-        example: 17
-    get:
-      operationId: listPartitionKeys
+  /v1/snapshots:
+    post:
+      operationId: takeSnapshot
       tags: [Cluster]
-      summary: List a partition's keys
+      summary: Take a snapshot of all keys
       description: |
-        One page of the keys, ordered by their bytes, as `/v1/kv` lists them. To get the next page, send
-        `next` as `after`, until `next` is null.
-      parameters:
-        - name: after
-          in: query
-          description: The page begins after this key.
-          schema: {type: string}
-          x-sample: greetings/en
+        Keeps all keys as they are at one instant. Operations pause for about one round trip between nodes.
+        The snapshot ends when nobody has read it for five minutes.
       responses:
         '200':
-          description: The keys.
+          description: The snapshot, which can be read at any node.
           headers:
             Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
             Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/PartitionKeys'}
-              example: {partition: 17, partitions: 4096, keys: [a, greetings/en], next: greetings/en}
+              schema: {$ref: '#/components/schemas/Snapshot'}
+              example: {id: 5f1c9e0a77b3d2142a40000000000001, time: '2026-11-23T02:00:00.125Z'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
-        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/snapshots/{id}:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: The snapshot's id.
+        schema: {type: string}
+        example: 5f1c9e0a77b3d2142a40000000000001
+    get:
+      operationId: readSnapshot
+      tags: [Cluster]
+      summary: Read a page of a snapshot
+      description: |
+        Records, ordered by partition and then by key. To get the next page, send the fields of `next`
+        as parameters, until `next` is null.
+      parameters:
+        - name: prefix
+          in: query
+          description: Only the keys that begin with this text.
+          schema: {type: string}
+          x-sample: greetings/
+        - name: from
+          in: query
+          description: The first partition. By default 0.
+          schema: {type: integer, minimum: 0}
+          x-sample: 0
+        - name: after
+          in: query
+          description: The first partition is read after this key.
+          schema: {type: string}
+          x-sample: greetings/en
+        - name: to
+          in: query
+          description: The number after the last partition. By default all partitions are read.
+          schema: {type: integer, minimum: 0}
+          x-sample: 64
+      responses:
+        '200':
+          description: The page.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SnapshotPage'}
+              example:
+                records: [{key: greetings/en, version: 7.1.a.1, contentType: text/plain, value: hello}]
+                next: {from: 17, after: greetings/en}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/SnapshotGone'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: freeSnapshot
+      tags: [Cluster]
+      summary: Free a snapshot
+      description: Lets the nodes give back the disk space of values that only the snapshot has.
+      responses:
+        '204':
+          description: The snapshot is being freed, or does not exist.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/stats:
     get:
@@ -1202,6 +1259,19 @@ components:
             title: The key has no value
             status: 404
             detail: The key has no value.
+            outcome: refused
+    SnapshotGone:
+      description: The snapshot has ended. Take a new one, and read it from the beginning.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example:
+            type: urn:trefoil:problem:snapshot-gone
+            title: The snapshot no longer exists
+            status: 410
+            detail: >-
+              The snapshot was freed or not read for five minutes, or a node that it needs has failed or restarted.
+              Take a new one, and read it from the beginning.
             outcome: refused
     NotAcceptable:
       description: The header Accept excludes JSON.
@@ -1999,17 +2069,40 @@ components:
           description: For each partition, by its number, the position of its state in `conditions`.
           type: array
           items: {type: integer}
-    PartitionKeys:
-      description: One page of a partition's keys.
+    Snapshot:
+      description: All keys as they were at one instant.
       type: object
-      required: [partition, partitions, keys, next]
+      required: [id, time]
       properties:
-        partition: {type: integer, description: The partition's number.}
-        partitions: {type: integer, description: How many there are.}
-        keys: {type: array, items: {type: string}, description: 'The keys, ordered by their bytes.'}
+        id: {type: string, description: Names the snapshot in further requests.}
+        time: {type: string, format: date-time, description: The cluster's time at that instant.}
+    SnapshotPage:
+      description: One page of a snapshot. It may be empty, and still not be the last one.
+      type: object
+      required: [records, next]
+      properties:
+        records:
+          description: The keys that had a value.
+          type: array
+          items: {$ref: '#/components/schemas/SnapshotRecord'}
         next:
-          description: What to send as `after` for the next page; null if there is none.
-          type: [string, 'null']
+          description: The parameters for the next page; null if there is none.
+          type: [object, 'null']
+          required: [from]
+          properties:
+            from: {type: integer, description: The partition in which it begins.}
+            after: {type: string, description: The key after which it begins; absent for the whole partition.}
+    SnapshotRecord:
+      description: A key with its value.
+      type: object
+      required: [key, version, contentType]
+      properties:
+        key: {type: string, description: The key.}
+        version: {type: string, description: 'The version of its value, as in an ETag.'}
+        expires: {type: string, format: date-time, description: When the value expires; absent if never.}
+        value: {type: string, description: 'The value, if it is text.'}
+        base64: {type: string, description: 'The value, if it is not text.'}
+        contentType: {type: string, description: The media type of the value.}
     RingMember:
       description: One member's share of the ring.
       type: object

@@ -34,6 +34,8 @@ class MetricsTest {
           "trefoil_partitions_damaged",
           "trefoil_copy_bytes_total",
           "trefoil_pending_keys",
+          "trefoil_snapshots",
+          "trefoil_snapshot_pause_seconds_total",
           "trefoil_backlog{kind=\"missing\",unit=\"partitions\"}",
           "trefoil_forced_recoveries_total{kind=\"council\"}",
           "trefoil_forced_recoveries_total{kind=\"partition\"}",

@@ -9,6 +9,7 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.kv.TransactionResource;
+import io.trefoil.api.snapshot.SnapshotResource;
 import io.trefoil.api.watch.WatchRoute;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
@@ -33,8 +34,10 @@ enum ApiEndpoint {
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
   REPLICATION(ClusterResource.ROOT + "/replication", "POST", Need.of(Role.OPERATOR)),
   COUNCIL(ClusterResource.ROOT + "/council:force", "POST", Need.of(Role.OPERATOR)),
+  SNAPSHOTS(SnapshotResource.ROOT, "POST", Need.of(Role.OPERATOR)),
+  SNAPSHOT(SnapshotResource.ROOT + "/*", "GET, HEAD, DELETE", Need.of(Role.OPERATOR)),
   WHOAMI(CallerResource.PATH, "GET, HEAD", Need.of(Role.READER)),
-  /// The keys of partitions, and every unknown path: the router may read it differently.
+  /// Every unknown path: the router may read it differently.
   OTHER("/*", "GET, HEAD", Need.of(Role.OPERATOR));
 
   private static final List<ApiEndpoint> ALL = List.of(values());

@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Unknown;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchPosition;
@@ -207,6 +208,16 @@ public class NodeFacade {
         .onFailure(ReplyException.class)
         .recoverWithItem(failure -> KeysView.failed(0, whyUnanswered(failure)))
         .flatMap(view -> readDisputed(view, endNanos));
+  }
+
+  /// Takes, reads or frees a snapshot. Never fails: every problem is an outcome.
+  public Uni<Outcome> snapshot(SnapshotRequest request) {
+    return call(
+            new NodeCall.UseSnapshot(request),
+            SnapshotRequest.TIMEOUT_MILLIS + GRACE_MILLIS,
+            Outcome.class)
+        .onFailure(ReplyException.class)
+        .recoverWithItem(failure -> new NotDone(whyUnanswered(failure)));
   }
 
   /// Tells a watcher which keys change, on the event loop that calls this. Fails if this node

@@ -53,7 +53,7 @@ public class AccessLog {
   /// its refusals. The most recently refused client comes last.
   private final SequencedMap<String, ClientLimits> clients = new LinkedHashMap<>();
 
-  /// Limits the lines about reads by operators. A backup would cause at least one per partition.
+  /// Limits the lines about reads by operators. A backup would cause one for each page.
   private final LogLimit reads = new LogLimit(INTERVAL);
 
   private final Counter unauthenticated = Refusals.counter("unauthenticated");

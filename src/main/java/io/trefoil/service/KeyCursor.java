@@ -337,7 +337,8 @@ public final class KeyCursor implements AutoCloseable {
           Outcome.Invalid _,
           Outcome.Inspected _,
           Outcome.Transacted _,
-          Outcome.Listed _ ->
+          Outcome.Listed _,
+          Outcome.OfSnapshot _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };
   }

@@ -6,12 +6,12 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.access.Need;
@@ -20,7 +20,6 @@ import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.runtime.view.KeyView;
-import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -35,7 +34,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -386,17 +384,17 @@ public class KeyService {
     return new KeyCursor(this, caller, query, listings.take(caller.client(), 1));
   }
 
-  /// Lists one page of a partition's keys, for a backup; see [NodeFacade#keys]. Needs the role
-  /// `operator`.
-  public Uni<KeysView> partition(
-      Caller caller, int number, Optional<Key> after, int most, long timeoutMillis) {
+  /// Takes, reads or frees a snapshot. Needs the role `operator`, because a snapshot pauses the
+  /// cluster and takes disk space.
+  ///
+  /// @param answer builds the answer. Memory for a page stays reserved until it has finished
+  public <T> Uni<T> snapshot(Caller caller, SnapshotRequest request, Function<Outcome, T> answer) {
     caller.require(Need.of(Role.OPERATOR));
-    Budget.Hold hold = listings.take(caller.client(), 1);
     return atRate(
-            caller,
-            () -> node.keys(new KeyScope.OfPartition(number), after, most, timeoutMillis, false))
-        .onTermination()
-        .invoke(hold::close);
+        caller,
+        () ->
+            withMemory(
+                caller, share -> share.await().chain(() -> node.snapshot(request)).map(answer)));
   }
 
   /// Asks each replica of a key what it holds. Needs the role `reader` for the key.

@@ -2,7 +2,6 @@ package io.trefoil.api;
 
 import static io.trefoil.api.ApiTest.put;
 import static io.trefoil.api.RealNode.request;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.endsWith;
@@ -27,7 +26,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -279,21 +277,20 @@ class RealNodeTest {
   }
 
   @Test
-  void everyKeyIsInTheListOfItsPartition() {
-    List<String> keys = List.of("::", "a b", "nul\u0000", "\u2618");
-    for (String key : keys) {
-      String path = URLEncoder.encode(key, UTF_8).replace("+", "%20");
-      put(request(), path, "v");
-      int partition = request().get("/v1/cluster/keys/" + path).path("partition");
-      List<String> listed =
-          request()
-              .get("/v1/cluster/partitions/" + partition + "/keys")
-              .then()
-              .statusCode(200)
-              .extract()
-              .path("keys");
-      assertTrue(listed.contains(key), () -> key + " in " + listed);
-    }
+  void aSnapshotKeepsItsValuesUntilItIsFreed() {
+    put(request(), "frozen/a", "old");
+    String snapshot = "/v1/snapshots/" + request().post("/v1/snapshots").path("id");
+    put(request(), "frozen/a", "new");
+    put(request(), "frozen/b", "new");
+    int partition = request().get("/v1/cluster/keys/frozen/a").path("partition");
+
+    String page = snapshot + "?prefix=frozen/&from=" + partition;
+    assertEquals(List.of("old"), request().get(page).path("records.value"));
+    assertEquals(List.of(), request().get(page + "&after=frozen/a").path("records"));
+    request().get(snapshot + "?from=-1").then().statusCode(400);
+    request().get(snapshot + "0").then().statusCode(400);
+    request().delete(snapshot).then().statusCode(204);
+    request().get(page).then().statusCode(410);
   }
 
   /// Reads and writes one more, so often; tells how often that was done.

@@ -92,7 +92,8 @@ public final class FakeStore implements AutoCloseable {
     return values;
   }
 
-  /// The operations of batches that fail, such as `PUT key`, each with its problem.
+  /// The operations of batches and the requests that fail, such as `PUT key` or `GET /path`, each
+  /// with its problem.
   public Map<String, Reply> failingOperations() {
     return failingOperations;
   }
@@ -138,7 +139,9 @@ public final class FakeStore implements AutoCloseable {
         return;
       }
       requests.add(described(exchange));
-      Reply reply = scripted();
+      Reply reply =
+          failingOperations.getOrDefault(
+              exchange.getRequestMethod() + " " + exchange.getRequestURI(), scripted());
       if (reply == null) {
         answerNormally(exchange, body);
       } else if (reply.status() != 0) {
@@ -167,7 +170,11 @@ public final class FakeStore implements AutoCloseable {
         answer(exchange, isNew && creates ? 201 : 204, new byte[0]);
       }
       case "DELETE" -> removed(exchange, values.remove(at));
-      case "POST" -> answer(exchange, 200, batch(body));
+      case "POST" ->
+          answer(
+              exchange,
+              200,
+              body.length == 0 && values.containsKey(at) ? values.get(at) : batch(body));
       default -> found(exchange, values.get(at));
     }
   }

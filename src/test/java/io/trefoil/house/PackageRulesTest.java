@@ -53,6 +53,7 @@ class PackageRulesTest {
       core.stabilization : core.model core.machine core.clock core.ring core.register core.map \
       core.pacing
       core.listing       : core.model core.operation core.machine core.clock core.ring core.register
+      core.snapshot      : core.model core.operation core.machine core.clock core.ring core.register
       core.watch         : core.model core.operation core.machine core.clock core.ring core.register
       core.node          : core
       wire               : core
@@ -80,7 +81,7 @@ class PackageRulesTest {
   /// A package that only its machine may use.
   private static final Pattern INSIDE =
       Pattern.compile(
-          "(core\\.(?:membership|map|register|stabilization|listing|watch))\\.(?!protocol$).+");
+          "(core\\.(?:membership|map|register|stabilization|listing|watch|snapshot))\\.(?!protocol$).+");
 
   static List<String> table() {
     return TABLE;
@@ -150,7 +151,8 @@ class PackageRulesTest {
 
   /// A machine's main class and its protocol are for everybody, its other packages only for itself.
   @ParameterizedTest
-  @ValueSource(strings = {"membership", "map", "register", "stabilization", "listing", "watch"})
+  @ValueSource(
+      strings = {"membership", "map", "register", "stabilization", "listing", "watch", "snapshot"})
   void outsideAMachineOnlyItsDoorAndItsProtocolAreVisible(String machine) {
     String door = "io.trefoil.core." + machine;
     noClasses()
@@ -200,7 +202,7 @@ class PackageRulesTest {
   @Test
   void aMachineStandsAloneAtItsDoor() {
     for (String machine :
-        List.of("membership", "map", "register", "stabilization", "listing", "watch")) {
+        List.of("membership", "map", "register", "stabilization", "listing", "watch", "snapshot")) {
       List<String> door =
           topLevel()
               .filter(t -> t.getPackageName().equals("io.trefoil.core." + machine))

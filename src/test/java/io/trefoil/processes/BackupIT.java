@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.backup.LargeCluster;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
@@ -28,8 +27,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Makes a backup of three packaged processes while clients write. The first backup process is
-/// killed, and the next one continues. Then a new cluster is restored from the backup.
+/// Makes a backup of three packaged processes while clients write and one node is dead. The first
+/// backup process is killed, and the next one continues. Then a new cluster is restored from the
+/// backup.
 class BackupIT {
 
   private static final int RECORDS = 2_000;
@@ -63,11 +63,11 @@ class BackupIT {
       assertEquals(0, Retrying.run(captured, "delete", "deleted before", once(), "-e", second));
       fillDisk(cluster.endpoints(2));
       Thread writer = Thread.ofVirtual().start(() -> write(cluster.endpoints(3)));
-      killHalfway(saved, cluster.endpoints(1));
+      cluster.kill(1);
+      killHalfway(saved, cluster.endpoints(2));
       Map<Path, FileTime> before = times(saved);
       assertFalse(Files.exists(saved.resolve("manifest.json")));
 
-      cluster.kill(1);
       assertEquals(0, run("backup", saved, cluster.endpoints(1, 2, 3), "--resume"), captured.err());
       writer.interrupt();
       writer.join();
@@ -79,7 +79,7 @@ class BackupIT {
       String all = cluster.endpoints(1, 2, 3);
       assertEquals(0, run("restore", saved, all, "--verify", "--json"), captured.err());
       JsonNode told = new ObjectMapper().readTree(captured.out());
-      assertTrue(told.path("equal").asInt() > RECORDS, captured.out());
+      assertTrue(told.path("equal").asInt() >= RECORDS, captured.out());
       assertEquals(0, told.path("missing").asInt() + told.path("different").asInt());
       assertEquals(0, run("load", records, all, "--verify-only"), captured.out());
       assertEquals(1, Retrying.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
@@ -160,7 +160,6 @@ class BackupIT {
     for (int i = 0; i < RECORDS; i++) {
       lines.add("key/" + i + "\t" + "v".repeat(random.nextInt(2_000)) + i);
     }
-    LargeCluster.keys(PARTITION_COUNT).forEach(key -> lines.add(key + "\tv"));
     return Files.write(folder.resolve("records.tsv"), lines);
   }
 

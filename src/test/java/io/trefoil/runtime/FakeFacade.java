@@ -10,6 +10,7 @@ import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.model.SnapshotId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
@@ -23,6 +24,7 @@ import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.Refused;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.operation.Workspace;
@@ -233,6 +235,20 @@ public class FakeFacade extends NodeFacade {
                     : listed(level.prefix(), after, most, isPartial));
       }
     };
+  }
+
+  /// Every snapshot exists, and is empty.
+  @Override
+  public synchronized Uni<Outcome> snapshot(SnapshotRequest request) {
+    Outcome usual =
+        switch (request) {
+          case SnapshotRequest.Take _ ->
+              new Outcome.SnapshotTaken(new SnapshotId(new NodeId(1), 1), 0);
+          case SnapshotRequest.Read _ ->
+              new Outcome.SnapshotPage(new TreeMap<>(), Optional.empty());
+          case SnapshotRequest.Free _ -> new Outcome.NoSnapshot();
+        };
+    return Uni.createFrom().item(script.isEmpty() ? usual : script.remove());
   }
 
   /// A watcher is told the beginning and nothing else.

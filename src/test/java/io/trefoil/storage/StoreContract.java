@@ -23,6 +23,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -280,6 +281,36 @@ public abstract class StoreContract {
     store.commit(List.of(expiring("soon", 400, 200), expiring("late", 0, 300)), true);
     assertEquals(List.of(), names(expired(399, Optional.empty())));
     assertEquals(List.of("soon"), names(expired(400, Optional.empty())));
+  }
+
+  @Test
+  void aFrozenPartHasExactlyTheWritesBeforeIt() throws IOException {
+    store.commit(
+        List.of(
+            Samples.write(1, "a", 1),
+            Samples.write(1, "b", 1),
+            Samples.write(1, "b☘", 1),
+            Samples.write(1, "c", 1),
+            Samples.write(2, "d", 1),
+            new Write.OfSnapshot(new SnapshotWrite.Freeze(7)),
+            Samples.write(1, "b", 2),
+            Samples.write(1, "ba", 2)),
+        true);
+    store.commit(
+        List.of(new Write.OfRegister(new RegisterWrite.ReplicasChanged(List.of(), List.of(1)))),
+        true);
+
+    assertEquals(List.of("a", "b", "b☘", "c"), names(frozen("", Optional.empty(), 9)));
+    assertEquals(List.of("b", "b☘"), names(frozen("b", Optional.of(new Key("A")), 9)));
+    assertEquals(List.of("b☘"), names(frozen("b", Optional.of(new Key("b")), 9)));
+    assertEquals(List.of(), names(frozen("b", Optional.of(new Key("z")), 9)));
+    assertEquals(
+        new ScanPage(List.of(new StoredRegister(new Key("b"), Samples.register(1))), false),
+        frozen("b", Optional.empty(), 1));
+  }
+
+  private ScanPage frozen(String prefix, Optional<Key> after, int most) throws IOException {
+    return store.scan(new Selection.InSnapshot(7, 1, prefix, after, most), 1 << 20);
   }
 
   @Test

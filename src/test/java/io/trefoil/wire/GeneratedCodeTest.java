@@ -17,6 +17,7 @@ import io.trefoil.core.node.Message.OfMap;
 import io.trefoil.core.node.Message.OfMembership;
 import io.trefoil.core.node.Message.OfRegister;
 import io.trefoil.core.node.Message.OfReport;
+import io.trefoil.core.node.Message.OfSnapshot;
 import io.trefoil.core.node.Message.OfStabilization;
 import io.trefoil.core.node.Message.OfWatch;
 import io.trefoil.wire.codec.UnreadableStateException;
@@ -124,7 +125,7 @@ class GeneratedCodeTest {
   private static Envelope aboutKeys(RandomMessages messages) {
     Envelope envelope = messages.nextEnvelope(CLUSTER);
     return switch (envelope.message()) {
-      case OfRegister _, OfStabilization _, OfListing _, OfWatch _ -> envelope;
+      case OfRegister _, OfStabilization _, OfListing _, OfSnapshot _, OfWatch _ -> envelope;
       case OfMembership _, OfMap _, OfReport _ -> aboutKeys(messages);
     };
   }

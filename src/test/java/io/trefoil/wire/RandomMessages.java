@@ -32,12 +32,15 @@ import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
+import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RoundId;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotPart;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage.Compare;
@@ -108,7 +111,10 @@ public final class RandomMessages {
               new Message.OfReport(
                   new ReportMessage.PathReply(values.bits(), OptionalLong.of(values.count(0))));
           case Message.OfReport(ReportMessage.PathReply _) ->
+              new Message.OfSnapshot(new SnapshotMessage.Pause(values.bits(), values.count(0)));
+          case Message.OfSnapshot(SnapshotMessage.Gone _) ->
               new Message.OfRegister(new RegisterMessage.Accepted(roundId()));
+          case Message.OfSnapshot(var snapshot) -> new Message.OfSnapshot(after(snapshot));
         };
     return last;
   }
@@ -211,6 +217,42 @@ public final class RandomMessages {
               List.of(heldKey(), heldKey()),
               values.maybe(values::key),
               List.of(values.partition()));
+    };
+  }
+
+  private SnapshotMessage after(SnapshotMessage previous) {
+    long number = values.bits();
+    return switch (previous) {
+      case SnapshotMessage.Pause _ ->
+          new SnapshotMessage.Paused(
+              number, values.bits(), values.millis(0), List.of(values.partition()));
+      case SnapshotMessage.Paused _ -> new SnapshotMessage.Keep(number, values.bits());
+      case SnapshotMessage.Keep _ -> new SnapshotMessage.Kept(number);
+      case SnapshotMessage.Kept _ -> new SnapshotMessage.Drop(number, values.bits());
+      case SnapshotMessage.Drop _ ->
+          new SnapshotMessage.Locate(number, values.bits(), values.partition());
+      case SnapshotMessage.Locate _ ->
+          new SnapshotMessage.Located(
+              number, values.millis(0), List.of(new SnapshotPart(values.node(), values.bits())));
+      case SnapshotMessage.Located _ ->
+          new SnapshotMessage.FetchRecords(
+              number,
+              new Selection.InSnapshot(
+                  values.bits(),
+                  values.partition(),
+                  values.maybe(values::key).map(Key::text).orElse(""),
+                  values.maybe(values::key),
+                  1 + values.below(Selection.InSnapshot.MAX_REGISTERS)));
+      case SnapshotMessage.FetchRecords _ ->
+          new SnapshotMessage.Records(
+              number,
+              List.of(
+                  new StoredRegister(
+                      values.key(), Register.accepting(values.ballot(), values.record()))),
+              values.maybe(values::key));
+      case SnapshotMessage.Records _ -> new SnapshotMessage.CloseSnapshot(number);
+      case SnapshotMessage.CloseSnapshot _, SnapshotMessage.Gone _ ->
+          new SnapshotMessage.Gone(number);
     };
   }
 

@@ -48,7 +48,8 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
           Outcome.Invalid _,
           Outcome.Inspected _,
           Outcome.Transacted _,
-          Outcome.Listed _ ->
+          Outcome.Listed _,
+          Outcome.OfSnapshot _ ->
           throw new IllegalStateException("A read ended as only a write can: " + outcome);
     };
   }

@@ -89,7 +89,8 @@ record WriteAnswers(Request request) {
           Outcome.Unchanged _,
           Outcome.Inspected _,
           Outcome.Transacted _,
-          Outcome.Listed _ ->
+          Outcome.Listed _,
+          Outcome.OfSnapshot _ ->
           throw new IllegalStateException("A write ended as only a read can: " + outcome);
     };
   }

@@ -25,16 +25,19 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     header = "Save the keys of a running cluster in a folder.",
     description =
-        "Each record is the value that its key had at some moment during the backup. A key that has"
-            + " a value the whole time is always included. Each backup needs a folder of its"
-            + " own: a finished backup is never changed.",
+        "The backup is a snapshot of one instant, so it never holds half a transaction. If a node"
+            + " fails meanwhile, it may start over. Each backup needs a folder of its own: a"
+            + " finished backup is never changed.",
     footer = {
       "  trefoil backup /backups/monday",
-      "  trefoil backup /backups/monday -e localhost:8080,localhost:8081 --clients 64",
+      "  trefoil backup /backups/monday -e localhost:8080,localhost:8081 --clients 16",
       "  trefoil backup /backups/orders --prefix orders/",
       "  trefoil restore /backups/monday --check     # is it complete?"
     })
 public final class BackupCommand extends ResultCommand {
+
+  /// After this many lost snapshots the command gives up.
+  private static final int MAX_SNAPSHOTS = 5;
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
@@ -47,8 +50,8 @@ public final class BackupCommand extends ResultCommand {
   @Option(
       names = "--resume",
       description =
-          "Continue the backup in the folder, with the values that it has saved. If it is finished,"
-              + " do nothing, and succeed.")
+          "Continue the backup in the folder if the cluster still has its snapshot, which lasts"
+              + " five minutes; else start over. If it is finished, do nothing, and succeed.")
   private boolean resume;
 
   @Override
@@ -76,9 +79,52 @@ public final class BackupCommand extends ResultCommand {
 
   private Manifest createBackup(BackupFolder folder, ClusterRecords cluster, int clients)
       throws IOException, InterruptedException {
-    try (Progress progress = Progress.of(console, "Saving", cluster.partitions())) {
-      return new BackupRun(folder, cluster, options.prefix(), clients, new CopyProgress(progress))
-          .run(resume);
+    Optional<BackupFolder.Start> unfinished =
+        folder.unfinished(cluster.state().origin(), options.prefix());
+    if (!resume) {
+      unfinished.ifPresent(before -> cluster.free(before.snapshot()));
+    }
+    for (int attempt = 0; attempt < MAX_SNAPSHOTS; attempt++) {
+      boolean continues = attempt == 0 && resume && unfinished.isPresent();
+      BackupFolder.Start start = continues ? unfinished.get() : begin(folder, cluster);
+      Optional<Manifest> manifest = save(folder, cluster, start, clients);
+      cluster.free(start.snapshot());
+      if (manifest.isPresent()) {
+        return manifest.get();
+      }
+      console
+          .err()
+          .println(
+              "The cluster no longer has the snapshot of "
+                  + start.at()
+                  + ", so the backup must start over.");
+      console.err().flush();
+    }
+    throw new CommandFailedException(
+        ExitCode.NOT_DONE,
+        MAX_SNAPSHOTS
+            + " snapshots were lost. Run the backup again when no nodes fail or restart.");
+  }
+
+  private BackupFolder.Start begin(BackupFolder folder, ClusterRecords cluster) throws IOException {
+    ClusterRecords.ClusterState state = cluster.state();
+    ClusterRecords.Snapshot snapshot = cluster.takeSnapshot();
+    var start =
+        new BackupFolder.Start(
+            state.origin(), options.prefix(), state.epoch(), snapshot.time(), snapshot.id());
+    folder.begin(start);
+    return start;
+  }
+
+  /// Empty if the snapshot is lost. After any other failure the snapshot stays, for `--resume`.
+  private Optional<Manifest> save(
+      BackupFolder folder, ClusterRecords cluster, BackupFolder.Start start, int clients)
+      throws IOException, InterruptedException {
+    try (Progress progress = Progress.of(console, "Saving", start.origin().partitions())) {
+      return Optional.of(
+          new BackupRun(folder, cluster, start, clients, new CopyProgress(progress)).run());
+    } catch (ClusterRecords.SnapshotGoneException _) {
+      return Optional.empty();
     }
   }
 

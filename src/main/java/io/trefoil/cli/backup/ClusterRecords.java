@@ -1,6 +1,8 @@
 package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.cli.backup.file.BackupFolder;
+import io.trefoil.cli.backup.file.PartitionRange;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.Failures;
@@ -8,16 +10,18 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.load.RecordOutcome;
-import io.trefoil.client.Operation;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
-import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.SnapshotRequest;
+import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,19 +30,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Reads the identity, the keys and the records of a running cluster. The client retries a failed
-/// request until its retry timeout; then a method throws a [CommandFailedException]. Safe for many
-/// threads.
+/// Reads the identity and the snapshots of a running cluster. The client retries a failed request
+/// until its retry timeout; then a method throws a [CommandFailedException]. Safe for many threads.
 public final class ClusterRecords {
 
   private static final String CLUSTER = "/v1/cluster";
+  private static final String SNAPSHOTS = "/v1/snapshots";
+  private static final Duration NODE_TIME = Duration.ofMillis(SnapshotRequest.TIMEOUT_MILLIS);
 
   private final Transport client;
 
-  /// One page of a partition's keys.
+  /// A snapshot of the cluster.
   ///
-  /// @param next the next page starts after this key; empty if this is the last page
-  record Keys(List<Key> keys, Optional<Key> next) {}
+  /// @param time its instant, as ISO 8601
+  record Snapshot(String id, String time) {}
+
+  /// One page of a snapshot.
+  ///
+  /// @param next the query parameters that say where the next page starts; empty after the last
+  ///   page
+  record Page(List<SavedRecord> records, Optional<String> next) {}
+
+  /// The cluster no longer has the whole snapshot.
+  static final class SnapshotGoneException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
 
   /// The cluster's identity and its epoch.
   ///
@@ -70,11 +86,6 @@ public final class ClusterRecords {
     }
   }
 
-  /// The number of partitions.
-  public int partitions() {
-    return state().origin().partitions();
-  }
-
   /// The state of the cluster now.
   ClusterState state() {
     JsonNode view = done(client.send(HttpCall.get(CLUSTER).expecting())).json();
@@ -90,56 +101,56 @@ public final class ClusterRecords {
     return new ClusterState(origin, view.path("epoch").asLong());
   }
 
-  /// One page of a partition's keys.
-  Keys keys(int partition, Optional<Key> after) {
-    String path = "/v1/cluster/partitions/" + partition + "/keys";
-    String query = after.map(key -> "?after=" + KeyPath.parameter(key.text())).orElse("");
-    return keys(path + query, "");
+  /// Takes a snapshot. If an answer is lost, the cluster frees that snapshot after a while.
+  Snapshot takeSnapshot() {
+    HttpCall call = HttpCall.post(SNAPSHOTS, "").repeated(HttpCall.Repeat.READ);
+    JsonNode json = done(client.send(call.expecting("id", "time"))).json();
+    return new Snapshot(json.path("id").asText(), json.path("time").asText());
   }
 
-  /// One page of the keys with a prefix.
-  Keys keys(String prefix, Optional<Key> after) {
-    String from = after.map(key -> "&after=" + KeyPath.parameter(key.text())).orElse("");
-    return keys("/v1/kv?prefix=" + KeyPath.parameter(prefix) + from, "/key");
+  /// Tries to free a snapshot. If that fails, the cluster frees it after a while.
+  void free(String snapshot) {
+    client
+        .withTimeout(NODE_TIME)
+        .send(HttpCall.delete(SNAPSHOTS + "/" + snapshot).repeated(HttpCall.Repeat.ALWAYS));
   }
 
-  /// @param pointer where an element of the page has its key
-  private Keys keys(String path, String pointer) {
-    JsonNode json = done(client.send(HttpCall.get(path).expecting("keys"))).json();
-    List<Key> keys = new ArrayList<>();
-    json.path("keys").forEach(key -> keys.add(new Key(key.at(pointer).asText())));
-    return new Keys(
-        keys,
-        json.hasNonNull("next")
-            ? Optional.of(new Key(json.path("next").asText()))
-            : Optional.empty());
-  }
-
-  /// The records of keys, by linearizable reads; empty for a key that has no value.
-  List<Optional<SavedRecord>> read(List<Key> keys) {
-    List<KeyResult> results =
-        client.batch(keys.stream().map(key -> Operation.get(key.text()).json()).toList(), false);
-    List<Optional<SavedRecord>> records = new ArrayList<>(keys.size());
-    for (int i = 0; i < keys.size(); i++) {
-      Key key = keys.get(i);
-      records.add(
-          switch (results.get(i)) {
-            case KeyResult.Done done -> Optional.of(saved(key, done));
-            case KeyResult.Failed(RequestProblem problem, _)
-                when problem.name().equals("not-found") ->
-                Optional.empty();
-            case KeyResult.Failed(RequestProblem problem, _) -> throw failure(problem, key.text());
-          });
+  /// Reads a page of a backup's snapshot.
+  ///
+  /// @param position the [Page#next] of the page before; empty for the first page
+  Page read(BackupFolder.Start backup, PartitionRange range, Optional<String> position)
+      throws SnapshotGoneException {
+    String path =
+        "%s/%s?prefix=%s&to=%s&%s"
+            .formatted(
+                SNAPSHOTS,
+                backup.snapshot(),
+                KeyPath.parameter(backup.prefix()),
+                range.to(),
+                position.orElse("from=" + range.from()));
+    Answer answer = client.send(HttpCall.get(path).taking(NODE_TIME).expecting("records", "next"));
+    if (answer instanceof Answer.Failed(var problem) && problem.name().equals("snapshot-gone")) {
+      throw new SnapshotGoneException();
     }
-    return records;
+    JsonNode json = done(answer).json();
+    List<SavedRecord> records = new ArrayList<>();
+    json.path("records").forEach(record -> records.add(saved(record)));
+    return new Page(
+        records,
+        Optional.of(json.path("next")).filter(JsonNode::isObject).map(ClusterRecords::position));
   }
 
-  private static SavedRecord saved(Key key, KeyResult.Done done) {
-    JsonNode json = done.outcome();
+  private static String position(JsonNode next) {
+    return "from="
+        + next.path("from").asInt()
+        + (next.has("after") ? "&after=" + KeyPath.parameter(next.path("after").asText()) : "");
+  }
+
+  private static SavedRecord saved(JsonNode json) {
     return new SavedRecord(
-        key,
+        new Key(json.path("key").asText()),
         json.path("contentType").asText(),
-        done.value(),
+        Json.value(json),
         json.path("version").asText(),
         json.has("expires") ? Instant.parse(json.path("expires").asText()).toEpochMilli() : 0);
   }

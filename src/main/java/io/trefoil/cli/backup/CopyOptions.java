@@ -14,7 +14,7 @@ final class CopyOptions {
       paramLabel = "N",
       defaultValue = "8",
       description =
-          "The most simultaneous requests. Each holds up to 16 values in memory. Default:"
+          "The most simultaneous requests. Each holds a few MiB in memory. Default:"
               + " ${DEFAULT-VALUE}.")
   private int clients;
 

@@ -16,6 +16,7 @@ import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.Set;
@@ -62,7 +63,10 @@ public final class ListingMachine implements Machine<ListingMessage, ListingAlar
       case Input.Told(Notice _) -> {
         // Listings depend on the map alone.
       }
-      case Input.Persisted<?, ?> _, Input.Fetched<?, ?> _, Input.Asked(_, Request _, _) ->
+      case Input.Persisted<?, ?> _,
+          Input.Fetched<?, ?> _,
+          Input.Asked(_, SnapshotRequest _, _),
+          Input.Asked(_, Request _, _) ->
           Check.that(false, "listings only scan the disk, and serve no single keys");
     }
   }

@@ -196,6 +196,25 @@ public enum Rule {
   /// If the voters hold different records for a key, a listing reads that key. Otherwise it could
   /// show a change that was never chosen.
   READ_WHERE_VOTERS_DIFFER,
+  /// A node holds back its votes from when it freezes its part of a snapshot until all parts are
+  /// frozen. Otherwise a snapshot could have a write, and lack one that was acknowledged before it.
+  PAUSE_VOTES,
+
+  /// A part of a snapshot counts only if its holder was still paused when the owner let it go on.
+  CONFIRM_PAUSE,
+
+  /// A part of a snapshot counts only if its holder had the owner's map and a lease, at the
+  /// beginning and at the end of its pause. Otherwise other voters could have chosen writes that
+  /// the snapshot lacks.
+  PAUSE_UNDER_ONE_MAP,
+
+  /// A snapshot has parts from a quorum of every partition.
+  SNAPSHOT_BY_QUORUM,
+
+  /// A locked key in a snapshot has the write that its primary has decided. Otherwise the snapshot
+  /// could hold half a transaction.
+  SNAPSHOT_DECISIONS,
+
   /// Watchers learn of a change only when a quorum of the key's voters has accepted it. Before
   /// that, it may never take effect.
   TELL_WHAT_IS_CHOSEN,

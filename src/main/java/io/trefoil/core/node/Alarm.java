@@ -4,6 +4,7 @@ import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 
@@ -45,6 +46,14 @@ public sealed interface Alarm {
 
   /// An alarm of the listing machine.
   record OfListing(ListingAlarm alarm) implements Alarm {
+    @Override
+    public int hashCode() {
+      return hash(alarm);
+    }
+  }
+
+  /// An alarm of the snapshot machine.
+  record OfSnapshot(SnapshotAlarm alarm) implements Alarm {
     @Override
     public int hashCode() {
       return hash(alarm);

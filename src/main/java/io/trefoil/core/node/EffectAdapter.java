@@ -18,6 +18,9 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.watch.protocol.WatchAlarm;
@@ -67,6 +70,13 @@ record EffectAdapter<M, A, W>(
   static final EffectAdapter<WatchMessage, WatchAlarm, LogHead> WATCHES =
       new EffectAdapter<>(
           Message.OfWatch::new, Alarm.OfWatch::new, Write.OfLog::new, RequestOwner.WATCH::outer);
+
+  static final EffectAdapter<SnapshotMessage, SnapshotAlarm, SnapshotWrite> SNAPSHOTS =
+      new EffectAdapter<>(
+          Message.OfSnapshot::new,
+          Alarm.OfSnapshot::new,
+          Write.OfSnapshot::new,
+          RequestOwner.SNAPSHOT::outer);
 
   /// For a machine that writes nothing and reads nothing.
   private EffectAdapter(Function<M, Message> messages, Function<A, Alarm> alarms) {

@@ -5,6 +5,7 @@ import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.watch.protocol.WatchMessage;
 
@@ -25,6 +26,9 @@ public sealed interface Message {
 
   /// Listing keys.
   record OfListing(ListingMessage message) implements Message {}
+
+  /// Taking and reading snapshots.
+  record OfSnapshot(SnapshotMessage message) implements Message {}
 
   /// Following changes.
   record OfWatch(WatchMessage message) implements Message {}

@@ -38,6 +38,7 @@ import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.register.RegisterMachine;
@@ -45,6 +46,9 @@ import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.RingPosition;
+import io.trefoil.core.snapshot.SnapshotMachine;
+import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.stabilization.Stabilizer;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
@@ -56,13 +60,14 @@ import io.trefoil.core.watch.protocol.WatchSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// One node of the store, composed of six machines: membership, map, registers, stabilization,
-/// listings and watches. It routes messages, alarms and the request ids of the disk to the right
-/// machine, adds the packet header to outgoing messages, and passes notices from one machine to the
-/// others.
+/// One node of the store, composed of seven machines: membership, map, registers, stabilization,
+/// listings, watches and snapshots. It routes messages, alarms and the request ids of the disk to
+/// the right machine, adds the packet header to outgoing messages, and passes notices from one
+/// machine to the others.
 ///
 /// An event loop hosts it in production, and a simulated world in tests. It behaves the same in
 /// both.
@@ -89,6 +94,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final Stabilizer stabilizer;
   private final WatchMachine watches;
   private final ListingMachine listings;
+  private final SnapshotMachine snapshots;
+
+  /// The answers of this node's replicas that wait for the end of a snapshot's pause. To the
+  /// registers, the pause looks like a slow network.
+  private final ArrayDeque<Map.Entry<Peer, Message>> heldVotes = new ArrayDeque<>();
 
   /// Messages that this node has sent to itself. They bypass the network, and are handled before
   /// the current input ends.
@@ -153,6 +163,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
     recoveredState.saved().ifPresent(stabilizer::restore);
     this.listings = new ListingMachine(chance.ownRun(), directory, registers, clock, rules);
+    this.snapshots =
+        new SnapshotMachine(self.id(), chance.ownRun(), directory, registers, clock, rules);
     this.watches =
         new WatchMachine(
             new WatchSettings(chance.ownRun(), settings.watchMemory(), rules),
@@ -197,6 +209,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   /// Stabilization, to read its state.
   public Stabilizer stabilizer() {
     return stabilizer;
+  }
+
+  /// The snapshot machine, to read its state.
+  public SnapshotMachine snapshots() {
+    return snapshots;
   }
 
   /// The clock, to read its state.
@@ -328,6 +345,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           unreadable(requestId, partition, turn);
       case Input.Asked(long number, _, _) when refusal().isPresent() ->
           turn.emit(new Effect.Reply<>(number, new Outcome.NotDone(refusal().orElseThrow())));
+      case Input.Asked(long number, SnapshotRequest request, _) ->
+          toSnapshots(new Input.Asked<>(number, request), turn);
       case Input.Asked(long number, ListRequest request, _) ->
           toListings(new Input.Asked<>(number, request), turn);
       case Input.Asked(long number, Request request, var source) ->
@@ -406,6 +425,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Message.OfRegister(var inner) -> toRegisters(new Input.Heard<>(from, inner), turn);
       case Message.OfStabilization(var inner) -> toStabilizer(new Input.Heard<>(from, inner), turn);
       case Message.OfListing(var inner) -> toListings(new Input.Heard<>(from, inner), turn);
+      case Message.OfSnapshot(var inner) -> toSnapshots(new Input.Heard<>(from, inner), turn);
       case Message.OfWatch _ when refusal().isPresent() -> {
         // A watch that was requested before the refusal must not begin or go on.
       }
@@ -421,6 +441,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Alarm.OfRegister(var inner) -> toRegisters(new Input.Fired<>(inner, late), turn);
       case Alarm.OfStabilization(var inner) -> toStabilizer(new Input.Fired<>(inner, late), turn);
       case Alarm.OfListing(var inner) -> toListings(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfSnapshot(var inner) -> toSnapshots(new Input.Fired<>(inner, late), turn);
       case Alarm.OfWatch(var inner) -> toWatches(new Input.Fired<>(inner, late), turn);
     }
   }
@@ -431,8 +452,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     switch (RequestOwner.of(requestId)) {
       case MAP -> toMap(new Input.Persisted<>(inner), turn);
       case REGISTER -> toRegisters(new Input.Persisted<>(inner), turn);
-      case WATCH -> {
-        // Nobody waits for the head of the change log.
+      case WATCH, SNAPSHOT -> {
+        // Nobody waits for the head of the change log, or for a view of the store.
       }
       case STABILIZATION, LISTING -> Check.that(false, "these machines write nothing");
     }
@@ -445,6 +466,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case REGISTER -> toRegisters(new Input.Scanned<>(inner, stored, last), turn);
       case STABILIZATION -> toStabilizer(new Input.Scanned<>(inner, stored, last), turn);
       case LISTING -> toListings(new Input.Scanned<>(inner, stored, last), turn);
+      case SNAPSHOT -> toSnapshots(new Input.Scanned<>(inner, stored, last), turn);
     }
   }
 
@@ -455,6 +477,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case REGISTER -> toRegisters(new Input.Unreadable<>(inner, partition), turn);
       case STABILIZATION -> toStabilizer(new Input.Unreadable<>(inner, partition), turn);
       case LISTING -> toListings(new Input.Unreadable<>(inner, partition), turn);
+      case SNAPSHOT -> toSnapshots(new Input.Unreadable<>(inner, partition), turn);
     }
   }
 
@@ -492,6 +515,14 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   private void toWatches(Input<WatchMessage, WatchAlarm> input, NodeTurn turn) {
     watches.on(input, turn.now, EffectAdapter.WATCHES.to(turn));
+  }
+
+  private void toSnapshots(Input<SnapshotMessage, SnapshotAlarm> input, NodeTurn turn) {
+    snapshots.on(input, turn.now, EffectAdapter.SNAPSHOTS.to(turn));
+    while (!snapshots.isPaused() && !heldVotes.isEmpty()) {
+      var vote = heldVotes.remove();
+      turn.send(vote.getKey(), vote.getValue());
+    }
   }
 
   private void joined(ClusterMap map) {
@@ -536,6 +567,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
     @Override
     public void send(Peer to, Message message) {
+      if (snapshots.isPaused() && message instanceof Message.OfRegister(RegisterMessage.Answer _)) {
+        heldVotes.add(Map.entry(to, message));
+        return;
+      }
       Envelope envelope = envelope(to.id(), message, now);
       if (to.id().equals(self.id())) {
         toSelf.add(envelope);

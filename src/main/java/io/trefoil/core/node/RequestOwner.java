@@ -7,7 +7,8 @@ enum RequestOwner {
   REGISTER,
   STABILIZATION,
   LISTING,
-  WATCH;
+  WATCH,
+  SNAPSHOT;
 
   private static final int BITS = 3;
 

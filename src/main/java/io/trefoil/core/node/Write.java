@@ -3,6 +3,7 @@ package io.trefoil.core.node;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 
 /// What a node writes to disk.
@@ -12,7 +13,12 @@ public sealed interface Write {
   /// writes were counted too, each would change a count and cause the next write, without end.
   default boolean isCounted() {
     return switch (this) {
-      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _, OfLog _ -> false;
+      case OfMap(MapWrite.Remembered _),
+          OfMap(MapWrite.Forgotten _),
+          AtStop _,
+          OfLog _,
+          OfSnapshot _ ->
+          false;
       case OfMap _, OfRegister _ -> true;
     };
   }
@@ -28,4 +34,7 @@ public sealed interface Write {
 
   /// Registers, and the metadata of replicas.
   record OfRegister(RegisterWrite write) implements Write {}
+
+  /// Freezes or discards a view of the registers.
+  record OfSnapshot(SnapshotWrite write) implements Write {}
 }

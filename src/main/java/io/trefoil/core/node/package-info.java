@@ -1,3 +1,3 @@
-/// One node of the store: six protocol machines, composed into a single machine. Start reading at
+/// One node of the store: seven protocol machines, composed into a single machine. Start reading at
 /// [Node], which routes inputs to the machines and wraps their effects.
 package io.trefoil.core.node;

@@ -2,4 +2,4 @@ package io.trefoil.core.operation;
 
 /// What a client asks of a node: an operation on one key, or a page of keys. The node answers each
 /// with exactly one [Outcome].
-public sealed interface ClientRequest permits Request, ListRequest {}
+public sealed interface ClientRequest permits Request, ListRequest, SnapshotRequest {}

@@ -4,12 +4,14 @@ import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.SnapshotId;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// How a client's request ended. Each request has exactly one outcome. For a change there are four
 /// cases: it took effect ([Done], [Unchanged]); it was evaluated and rejected ([Refused],
@@ -41,7 +43,15 @@ public sealed interface Outcome {
       case Done(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
       case Unchanged(var reply) -> reply.bytes().length;
       case Transacted(var outcomes, _) -> outcomes.stream().mapToInt(Outcome::foundBytes).sum();
-      case Found _, Inspected _, Listed _, Refused _, Invalid _, NotDone _, Unknown _ -> 0;
+      case Found _,
+          Inspected _,
+          Listed _,
+          OfSnapshot _,
+          Refused _,
+          Invalid _,
+          NotDone _,
+          Unknown _ ->
+          0;
     };
   }
 
@@ -82,6 +92,24 @@ public sealed interface Outcome {
   /// @param unavailable what a partial listing has left out
   record Listed(List<ListedKey> keys, Optional<Key> next, Unavailable unavailable)
       implements Outcome {}
+
+  /// The result of a [SnapshotRequest].
+  sealed interface OfSnapshot extends Outcome {}
+
+  /// A new snapshot.
+  ///
+  /// @param wallMillis its time, in milliseconds since 1970
+  record SnapshotTaken(SnapshotId id, long wallMillis) implements OfSnapshot {}
+
+  /// One page of a snapshot. It may be empty, and still not be the last one.
+  ///
+  /// @param records each has a value and no lock
+  /// @param rest the request for the next page; empty for the last page
+  record SnapshotPage(SequencedMap<Key, Record> records, Optional<SnapshotRequest.Read> rest)
+      implements OfSnapshot {}
+
+  /// There is no such snapshot: it could not be taken, has been freed, or has lost a part.
+  record NoSnapshot() implements OfSnapshot {}
 
   /// A change that wrote a new record.
   ///

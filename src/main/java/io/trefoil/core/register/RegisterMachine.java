@@ -20,6 +20,7 @@ import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
@@ -422,7 +423,8 @@ public final class RegisterMachine
       case Input.Unreadable(long requestId, int partition) -> unreadable(requestId, partition);
       case Input.Asked(long number, Request request, Source source) ->
           asked(number, request, source);
-      case Input.Asked(_, ListRequest _, _) -> Check.that(false, "listings have their own machine");
+      case Input.Asked(_, ListRequest _, _), Input.Asked(_, SnapshotRequest _, _) ->
+          Check.that(false, "listings and snapshots have their own machines");
       case Input.Told(Notice notice) -> told(notice);
     }
     do {

@@ -11,7 +11,7 @@ public enum Role {
 
   /// Runs Lua scripts, on the keys that its other roles allow. Lua is C code in the node's process.
   SCRIPTER,
-  /// Gives admin commands to members and to the council, and reads whole partitions for a backup.
+  /// Gives admin commands to members and to the council, and takes snapshots for backups.
   OPERATOR;
 
   /// The name in token files, such as `writer`.

@@ -146,6 +146,7 @@ final class CallHandler {
       case NodeCall.NoteAdminCommand(var command, var result) ->
           reports.adminCommand(command, result);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
+      case NodeCall.UseSnapshot(var request) -> host.query(request, answer::accept);
       case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
       case NodeCall.ExecuteAll(List<Request> requests, var source, Context parent) ->
           host.executeAll(requests, source, parent, answer::accept);
@@ -242,7 +243,7 @@ final class CallHandler {
       answer.accept(KeysView.failed(partitions, Outcome.Reason.NotReady.NO_MAP));
       return;
     }
-    host.list(request, outcome -> answer.accept(keysOf(partitions, outcome)));
+    host.query(request, outcome -> answer.accept(keysOf(partitions, outcome)));
   }
 
   private static KeysView keysOf(int partitions, Outcome outcome) {

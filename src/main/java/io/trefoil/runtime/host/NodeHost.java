@@ -16,7 +16,6 @@ import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.ClientRequest;
-import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
@@ -93,10 +92,10 @@ final class NodeHost
     ask(request, Source.HOST, Context.root(), client);
   }
 
-  /// Gives the node a request for a page of keys.
+  /// Gives the node a request for a page of keys, or about a snapshot.
   ///
   /// @param client takes the outcome, once; an unknown one if the node ends first
-  void list(ListRequest request, Consumer<Outcome> client) {
+  void query(ClientRequest request, Consumer<Outcome> client) {
     ask(request, Source.HOST, Context.root(), client);
   }
 

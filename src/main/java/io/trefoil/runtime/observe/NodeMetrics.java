@@ -93,6 +93,8 @@ public final class NodeMetrics implements NodeListener {
   private final AtomicLong joinLeft = new AtomicLong();
   private final AtomicLong joinBlocked = new AtomicLong();
   private final AtomicLong pending = new AtomicLong();
+  private final AtomicLong snapshots = new AtomicLong();
+  private final AtomicLong pausedNanos = new AtomicLong();
   private final AtomicLong waiting = new AtomicLong();
   private final AtomicLong concurrencyLimit = new AtomicLong();
   private final AtomicLong copied = new AtomicLong();
@@ -157,6 +159,11 @@ public final class NodeMetrics implements NodeListener {
           .tag("state", state)
           .register(registry);
     }
+    gauge("trefoil.snapshots", "Snapshots of which this node holds a part", snapshots);
+    FunctionCounter.builder(
+            "trefoil.snapshot.pause.seconds", this, me -> me.pausedNanos.get() / 1e9)
+        .description("Time for which this node has held back its votes for snapshots")
+        .register(registry);
     FunctionCounter.builder("trefoil.copy.bytes", this, me -> me.copied.get())
         .description("Data copied to this node from other nodes")
         .register(registry);
@@ -211,6 +218,8 @@ public final class NodeMetrics implements NodeListener {
     waiting.set(node.registers().waitingOperations());
     concurrencyLimit.set(node.registers().concurrencyLimit());
     pending.set(node.registers().pendingKeys());
+    snapshots.set(node.snapshots().parts());
+    pausedNanos.set(node.snapshots().pausedNanos());
     node.registers().backlog((kind, left) -> backlog.get(kind).set(left));
     node.stabilizer().backlog((kind, left) -> backlog.get(kind).set(left));
     observe(stability);

@@ -90,7 +90,12 @@ public final class OperationLog implements NodeListener {
   static String label(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> record.isPresent() ? "success" : "fail";
-      case Outcome.Done _, Outcome.Unchanged _, Outcome.Inspected _, Outcome.Listed _ -> "success";
+      case Outcome.Done _,
+          Outcome.Unchanged _,
+          Outcome.Inspected _,
+          Outcome.Listed _,
+          Outcome.OfSnapshot _ ->
+          "success";
       case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
       case Outcome.Transacted(_, boolean isCommitted) -> isCommitted ? "success" : "fail";
@@ -105,6 +110,7 @@ public final class OperationLog implements NodeListener {
       case Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
+          Outcome.OfSnapshot _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.NotDone _,

@@ -60,7 +60,8 @@ public record KeysView(
             Outcome.Invalid _,
             Outcome.Inspected _,
             Outcome.Transacted _,
-            Outcome.Listed _ ->
+            Outcome.Listed _,
+            Outcome.OfSnapshot _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }

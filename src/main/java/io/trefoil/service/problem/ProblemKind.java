@@ -32,6 +32,8 @@ public enum ProblemKind {
   COUNCIL_NOT_LOST(409, OperationEffect.REFUSED, "The council cannot be forced"),
   NOT_SAFE_TO_STOP(503, OperationEffect.NONE, "The member cannot be stopped now"),
   STEWARD_SILENT(503, OperationEffect.UNKNOWN, "The steward did not answer"),
+  SNAPSHOT_FAILED(503, OperationEffect.NONE, "The snapshot could not be taken"),
+  SNAPSHOT_GONE(410, OperationEffect.REFUSED, "The snapshot no longer exists"),
   NO_SUCH_PATH(404, OperationEffect.NONE, "There is nothing at this path"),
   METHOD_NOT_ALLOWED(405, OperationEffect.NONE, "The path does not support this method"),
   NOT_ACCEPTABLE(406, OperationEffect.NONE, "The header Accept excludes the answer's media type"),
@@ -72,7 +74,14 @@ public enum ProblemKind {
   /// Retry-After.
   public boolean isTemporary() {
     return switch (this) {
-      case QUORUM_UNAVAILABLE, TIMEOUT, CONTENDED, OVERLOADED, NOT_READY, NOT_SAFE_TO_STOP -> true;
+      case QUORUM_UNAVAILABLE,
+          TIMEOUT,
+          CONTENDED,
+          OVERLOADED,
+          NOT_READY,
+          NOT_SAFE_TO_STOP,
+          SNAPSHOT_FAILED ->
+          true;
       case NOT_FOUND,
           ALREADY_EXISTS,
           PRECONDITION_FAILED,
@@ -95,6 +104,7 @@ public enum ProblemKind {
           REPLICATION_REFUSED,
           COUNCIL_NOT_LOST,
           STEWARD_SILENT,
+          SNAPSHOT_GONE,
           NO_SUCH_PATH,
           METHOD_NOT_ALLOWED,
           NOT_ACCEPTABLE,

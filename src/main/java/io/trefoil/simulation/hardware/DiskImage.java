@@ -17,6 +17,7 @@ import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -109,6 +110,8 @@ final class DiskImage {
     writes.add(write);
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> write(change);
+      case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> registers.freeze(part);
+      case Write.OfSnapshot(SnapshotWrite.Discard(long part)) -> registers.discard(part);
       case Write.OfLog(LogHead head) -> {
         logHead = head;
         log.tailMap(head.end(), false).clear();

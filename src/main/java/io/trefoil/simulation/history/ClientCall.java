@@ -57,7 +57,12 @@ public record ClientCall(
           true;
       case Outcome.Invalid(var cause) ->
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
-      case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
+      case Outcome.Inspected _,
+          Outcome.Listed _,
+          Outcome.OfSnapshot _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
+          false;
       case null -> false;
     };
   }
@@ -166,6 +171,7 @@ public record ClientCall(
       case Outcome.Done done -> Optional.of(done.version());
       case Outcome.Inspected _,
           Outcome.Listed _,
+          Outcome.OfSnapshot _,
           Outcome.Unchanged _,
           Outcome.Transacted _,
           Outcome.Invalid _,
@@ -221,7 +227,12 @@ public record ClientCall(
               && IntStream.range(0, parts.size()).allMatch(i -> isSame(parts.get(i), same.get(i)));
       case Outcome.Found _, Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ ->
           first.equals(other);
-      case Outcome.Inspected _, Outcome.Listed _, Outcome.NotDone _, Outcome.Unknown _ -> false;
+      case Outcome.Inspected _,
+          Outcome.Listed _,
+          Outcome.OfSnapshot _,
+          Outcome.NotDone _,
+          Outcome.Unknown _ ->
+          false;
     };
   }
 

@@ -79,6 +79,7 @@ public final class Trace implements Observer {
       case Alarm.OfStabilization _ -> 4;
       case Alarm.OfListing _ -> 5;
       case Alarm.OfWatch _ -> 6;
+      case Alarm.OfSnapshot _ -> 7;
     };
   }
 
@@ -103,7 +104,7 @@ public final class Trace implements Observer {
       case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ -> 4;
       case Outcome.NotDone _ -> 5;
       case Outcome.Unknown _ -> 6;
-      case Outcome.Listed _ -> 7;
+      case Outcome.Listed _, Outcome.OfSnapshot _ -> 7;
       case Outcome.Transacted _ -> 8;
     };
   }

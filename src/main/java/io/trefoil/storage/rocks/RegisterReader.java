@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 
 /// Reads registers. If one is damaged, this node's replica of its partition is marked as damaged,
@@ -36,6 +38,9 @@ final class RegisterReader implements IndexScan.Source {
 
   /// The partitions that the node knows to be damaged.
   private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
+
+  /// RocksDB's snapshots, by the number of their part of a snapshot of the cluster.
+  private final Map<Long, Snapshot> views = new ConcurrentHashMap<>();
 
   /// @param damaged the partitions that are known to be damaged
   RegisterReader(
@@ -61,6 +66,21 @@ final class RegisterReader implements IndexScan.Source {
   /// The registers of a partition are gone, and the damage with them.
   void erased(int partition) {
     damaged.remove(partition);
+  }
+
+  /// Keeps what is in the database now for [Selection.InSnapshot].
+  void freeze(long part) {
+    views.put(part, database.db().getSnapshot());
+  }
+
+  /// Lets compactions remove what [#freeze] has kept.
+  void discard(long part) {
+    database.db().releaseSnapshot(views.remove(part));
+  }
+
+  /// The database can be closed only after this.
+  void discardAll() {
+    views.keySet().forEach(this::discard);
   }
 
   /// The same as [io.trefoil.storage.Store#load].
@@ -114,6 +134,11 @@ final class RegisterReader implements IndexScan.Source {
     return switch (selection) {
       case Selection.OfPartition part ->
           scan(part, registers -> ScanPage.take(registers, maxBytes));
+      case Selection.InSnapshot frozen ->
+          scan(
+              frozen.partition(),
+              new RegisterScan(database.db(), this::decode, frozen, views.get(frozen.part())),
+              registers -> ScanPage.take(registers, frozen.most(), maxBytes));
       case Selection.OfKeys(int partition, List<Key> keys) -> load(partition, keys, maxBytes);
       case Selection.ByKey(KeyScope.OfPartition(int partition), Optional<Key> after, int most) ->
           scan(
@@ -141,8 +166,12 @@ final class RegisterReader implements IndexScan.Source {
 
   private ScanPage scan(Selection.OfPartition part, Function<RegisterScan, ScanPage> take)
       throws IOException {
-    int partition = part.partition();
-    try (RegisterScan scan = new RegisterScan(database.db(), this::decode, part)) {
+    return scan(part.partition(), new RegisterScan(database.db(), this::decode, part), take);
+  }
+
+  private ScanPage scan(int partition, RegisterScan scan, Function<RegisterScan, ScanPage> take)
+      throws IOException {
+    try (scan) {
       ScanPage scanPage = take.apply(scan);
       scan.check();
       return scanPage;

@@ -7,6 +7,7 @@ import io.trefoil.core.model.table.Selection;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,6 +16,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /// Reads a partition's registers in the order of their keys, as they were when the scan was opened.
 /// It verifies all checksums. It does not fill the cache, because that would push out what clients
@@ -44,12 +46,40 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
                 .orElse(RegisterKey.first(partition + 1)));
     this.options = within(end);
     this.rows = db.newIterator(options);
-    byte[] place =
-        after.map(key -> RegisterKey.of(partition, key)).orElse(RegisterKey.first(partition));
-    rows.seek(place);
-    if (after.isPresent() && rows.isValid() && Arrays.equals(rows.key(), place)) {
-      rows.next();
-    }
+    seek(partition, RegisterKey.first(partition), after);
+  }
+
+  /// Opens a scan of the registers as they are in a snapshot of the database.
+  RegisterScan(
+      RocksDB db,
+      Function<byte[], Register> decode,
+      Selection.InSnapshot selection,
+      Snapshot view) {
+    Objects.requireNonNull(view, "the part of the snapshot has been discarded");
+    int partition = selection.partition();
+    String prefix = selection.prefix();
+    byte[] first =
+        prefix.isEmpty()
+            ? RegisterKey.first(partition)
+            : RegisterKey.of(partition, new Key(prefix));
+    byte[] beyond = Arrays.copyOf(first, first.length + 1);
+    beyond[first.length] = (byte) 0xff; // No text in UTF-8 has this byte.
+    this.wanted = _ -> true;
+    this.decode = decode;
+    this.end = new Slice(beyond);
+    this.options = within(end).setSnapshot(view);
+    this.rows = db.newIterator(options);
+    seek(partition, first, selection.after());
+  }
+
+  /// Goes to the first row from `first` on whose key comes after `after`.
+  private void seek(int partition, byte[] first, Optional<Key> after) {
+    rows.seek(
+        after
+            .map(key -> RegisterKey.of(partition, key))
+            .map(place -> Arrays.copyOf(place, place.length + 1))
+            .filter(next -> Arrays.compareUnsigned(next, first) > 0)
+            .orElse(first));
   }
 
   /// Options for an iterator that stays in the partition in which it begins.

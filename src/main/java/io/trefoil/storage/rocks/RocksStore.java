@@ -12,6 +12,7 @@ import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.DiskSpace;
@@ -217,7 +218,7 @@ public final class RocksStore implements Store {
     diskSpaceGuard.check();
     try (WriteBatch batch = new WriteBatch()) {
       for (Write write : group) {
-        if (erases(write)) {
+        if (erases(write) || write instanceof Write.OfSnapshot(SnapshotWrite.Freeze _)) {
           database.write(batch, false);
           batch.clear();
         }
@@ -337,6 +338,7 @@ public final class RocksStore implements Store {
     database.cancelCompaction();
     maintenance.close();
     attempt(this::check);
+    reader.discardAll();
     database.close();
     directory.close();
   }
@@ -344,6 +346,8 @@ public final class RocksStore implements Store {
   private void put(WriteBatch batch, Write write) throws RocksDBException {
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> put(batch, change);
+      case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> reader.freeze(part);
+      case Write.OfSnapshot(SnapshotWrite.Discard(long part)) -> reader.discard(part);
       case Write.OfLog(var head) -> log.put(batch, head);
       case Write.AtStop(var saved) ->
           batch.put(database.node(), NodeStateTable.SAVED, codecs.saved().encode().apply(saved));

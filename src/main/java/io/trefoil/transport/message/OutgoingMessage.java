@@ -50,6 +50,7 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
       case Message.OfRegister _,
           Message.OfStabilization _,
           Message.OfListing _,
+          Message.OfSnapshot _,
           Message.OfWatch _ ->
           false;
     };

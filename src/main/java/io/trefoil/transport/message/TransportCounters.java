@@ -28,6 +28,7 @@ public final class TransportCounters {
     REGISTER,
     STABILIZATION,
     LISTING,
+    SNAPSHOT,
     /// Following changes.
     WATCH,
     /// Reports for people.
@@ -68,6 +69,7 @@ public final class TransportCounters {
       case Message.OfRegister _ -> Protocol.REGISTER;
       case Message.OfStabilization _ -> Protocol.STABILIZATION;
       case Message.OfListing _ -> Protocol.LISTING;
+      case Message.OfSnapshot _ -> Protocol.SNAPSHOT;
       case Message.OfWatch _ -> Protocol.WATCH;
       case Message.OfReport _ -> Protocol.REPORT;
     };

@@ -6,6 +6,7 @@ import static io.trefoil.wire.proto.PacketProto.Message.MAP_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.MEMBERSHIP_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.REGISTER_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.REPORT_FIELD_NUMBER;
+import static io.trefoil.wire.proto.PacketProto.Message.SNAPSHOT_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.STABILIZATION_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.WATCH_FIELD_NUMBER;
 
@@ -16,6 +17,7 @@ import io.trefoil.core.node.Message.OfMap;
 import io.trefoil.core.node.Message.OfMembership;
 import io.trefoil.core.node.Message.OfRegister;
 import io.trefoil.core.node.Message.OfReport;
+import io.trefoil.core.node.Message.OfSnapshot;
 import io.trefoil.core.node.Message.OfStabilization;
 import io.trefoil.core.node.Message.OfWatch;
 import io.trefoil.wire.codec.ListingCodec;
@@ -24,6 +26,7 @@ import io.trefoil.wire.codec.NodeReportCodec;
 import io.trefoil.wire.codec.ProtoReader;
 import io.trefoil.wire.codec.ProtoWriter;
 import io.trefoil.wire.codec.RegisterCodec;
+import io.trefoil.wire.codec.SnapshotCodec;
 import io.trefoil.wire.codec.StabilizationCodec;
 import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WatchCodec;
@@ -71,6 +74,8 @@ public final class EncodedMessage {
               STABILIZATION_FIELD_NUMBER, out -> StabilizationCodec.encode(out, inner));
       case OfListing(var inner) ->
           new EncodedMessage(LISTING_FIELD_NUMBER, out -> ListingCodec.encode(out, inner));
+      case OfSnapshot(var inner) ->
+          new EncodedMessage(SNAPSHOT_FIELD_NUMBER, out -> SnapshotCodec.encode(out, inner));
       case OfWatch(var inner) ->
           new EncodedMessage(WATCH_FIELD_NUMBER, out -> WatchCodec.encode(out, inner));
       case OfMembership(var inner) ->
@@ -93,13 +98,14 @@ public final class EncodedMessage {
 
   /// @param packetBytes the size of the whole packet. Only a map may make it large
   static Message decode(ProtoReader in, int packetBytes) throws UndecodableException {
-    int protocol = in.oneof(REGISTER_FIELD_NUMBER, REPORT_FIELD_NUMBER);
+    int protocol = in.oneof(REGISTER_FIELD_NUMBER, SNAPSHOT_FIELD_NUMBER);
     unless(packetBytes <= WireLimits.PACKET_BYTES || protocol == MAP_FIELD_NUMBER, "too-large");
     ProtoReader content = in.message(protocol);
     return switch (protocol) {
       case REGISTER_FIELD_NUMBER -> new OfRegister(RegisterCodec.decode(content));
       case STABILIZATION_FIELD_NUMBER -> new OfStabilization(StabilizationCodec.decode(content));
       case LISTING_FIELD_NUMBER -> new OfListing(ListingCodec.decode(content));
+      case SNAPSHOT_FIELD_NUMBER -> new OfSnapshot(SnapshotCodec.decode(content));
       case WATCH_FIELD_NUMBER -> new OfWatch(WatchCodec.decode(content));
       case MEMBERSHIP_FIELD_NUMBER ->
           new OfMembership(

@@ -36,7 +36,7 @@ class AccessLogTest extends ApiTest {
   /// There is one such line a second at most.
   @Test
   void aBackupIsSeen() {
-    String page = "/v1/cluster/partitions/0/keys";
+    String page = "/v1/snapshots/" + "0".repeat(32);
     try (var log = new LoggedAccess()) {
       await()
           .atMost(WaitLimit.MAX_WAIT)

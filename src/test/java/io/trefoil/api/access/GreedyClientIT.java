@@ -129,7 +129,7 @@ class GreedyClientIT {
   @ParameterizedTest
   @CsvSource({
     "/v1/cluster/keys/small",
-    "/v1/cluster/partitions/1/keys",
+    "/v1/snapshots/5f1c9e0a77b3d2142a40000000000001?to=0",
     "/v1/watch?key=small&wait=1s"
   })
   void requestsBesideReadsAndWritesHaveARateToo(String path) throws Exception {

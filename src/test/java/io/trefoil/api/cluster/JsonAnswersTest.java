@@ -10,7 +10,6 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.description.ExampleViews;
 import io.trefoil.core.model.MemberState;
-import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
@@ -64,8 +63,6 @@ class JsonAnswersTest extends ApiTest {
             Optional.empty(),
             List.of(new PreviewView.Move(3, List.of("node-a"), List.of("node-d")))));
     request().body("{\"leave\": \"node-b\"}").post("/v1/cluster:preview").then().statusCode(200);
-    node.show(new KeysView(16, Optional.empty(), List.of(), Optional.empty()));
-    request().get("/v1/cluster/partitions/3/keys").then().statusCode(200);
     assertEquals(returned(), written.names());
   }
 

@@ -104,7 +104,7 @@ class DescribedStatusesTest extends ApiTest {
             .path()
             .replace("{key}", status == 404 || status == 201 ? "absent" : "k")
             .replace("{name}", status == 404 ? "unknown" : "node-b")
-            .replace("{partition}", "0");
+            .replace("{id}", "0".repeat(32));
     String query =
         switch (operation.path()) {
           case "/v1/watch" -> "?key=k&wait=1s";
@@ -139,6 +139,7 @@ class DescribedStatusesTest extends ApiTest {
         node.next(new CommandResult(CommandResult.Kind.REFUSED, "it is needed"));
         node.show(preview(Optional.of("it is needed")));
       }
+      case 410 -> node.next(new Outcome.NoSnapshot());
       case 412 -> request.header("If-Match", "\"7.1.a.999\"");
       case 413 -> request.body(new byte[9 << 20]);
       case 415 -> request.header("Content-Encoding", "gzip");

@@ -11,7 +11,6 @@ import io.restassured.path.json.JsonPath;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.access.CallerResource;
-import io.trefoil.api.cluster.PartitionResource;
 import io.trefoil.runtime.view.Activity;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
@@ -47,8 +46,7 @@ class OpenApiTest extends ApiTest {
     assertEquals(Set.of("get"), paths.get("/v1/cluster").keySet());
     assertEquals(Set.of("parameters", "get"), paths.get("/v1/cluster/keys/{key}").keySet());
     assertEquals(Set.of("get"), paths.get("/v1/cluster/ring").keySet());
-    assertEquals(
-        Set.of("parameters", "get"), paths.get("/v1/cluster/partitions/{partition}/keys").keySet());
+    assertEquals(Set.of("parameters", "get", "delete"), paths.get("/v1/snapshots/{id}").keySet());
     assertEquals(Set.of("get"), paths.get("/v1/cluster/events").keySet());
     assertEquals(Set.of("post"), paths.get("/v1/cluster:preview").keySet());
     assertEquals(Set.of("post"), paths.get("/v1/cluster/council:force").keySet());
@@ -113,7 +111,6 @@ class OpenApiTest extends ApiTest {
     assertProperties("Preview.properties.moves.items", PreviewView.Move.class);
     assertProperties("Ring", RingView.class);
     assertProperties("RingMember", RingView.Share.class);
-    assertProperties("PartitionKeys", PartitionResource.Page.class);
     assertProperties("Preview", PreviewView.class);
     assertProperties("Preview.properties.peakToMean", PreviewView.PeakToMean.class);
     assertProperties("Preview.properties.members.items", PreviewView.Share.class);

@@ -94,6 +94,7 @@ class BackupCommandTest {
     List<Path> files = recordFiles();
     assertEquals(FILES, files.size());
     interrupt();
+    emptyStore();
     Files.delete(files.get(1));
     byte[] bytes = Files.readAllBytes(files.get(2));
     Files.write(files.get(2), Arrays.copyOf(bytes, bytes.length - 1));
@@ -105,24 +106,21 @@ class BackupCommandTest {
     assertEquals(old, Files.getLastModifiedTime(files.get(0)), "what is whole stays");
     assertTrue(Files.getLastModifiedTime(files.get(2)).compareTo(old) > 0);
     assertEquals(0, run("restore", saved.toString(), "--check"), captured.err());
-    assertEquals(0, run("restore", saved.toString(), "--verify"), captured.out());
+    assertEquals(0, run("restore", saved.toString(), "--verify", "--json"), captured.out());
+    assertEquals(300, json().path("written").asInt(), "all are from before the interruption");
   }
 
-  /// Otherwise a backup that is resumed after the cluster has grown would lack keys.
   @Test
-  void aKeyIsInTheSameFileWhetherTheClusterIsSmallOrLarge() throws IOException {
-    load(300, i -> "spread " + i + "\tv" + i);
+  void aBackupWhoseSnapshotIsGoneStartsOver() throws IOException {
     assertEquals(0, run("backup", saved.toString()), captured.err());
-    List<String> sampled = LargeCluster.keys(256);
-    load(sampled.size(), i -> sampled.get(i) + "\tv");
-    Path large = folder.resolve("large");
+    RestAssured.delete("/v1/snapshots/" + interrupt()).then().statusCode(204);
+    Files.delete(recordFiles().getLast());
+    load(KEYS, i -> "later " + i + "\tv");
 
-    assertEquals(0, run("backup", large.toString(), "--json"), captured.err());
+    assertEquals(0, run("backup", saved.toString(), "--resume", "--json"), captured.err());
 
-    assertEquals(300 + sampled.size(), json().path("records").asInt());
-    for (Path file : recordFiles().subList(1, FILES)) {
-      assertEquals(-1, Files.mismatch(file, large.resolve(file.getFileName())), file.toString());
-    }
+    assertEquals(KEYS, json().path("records").asInt());
+    assertTrue(captured.err().contains("must start over"), captured.err());
   }
 
   @Test
@@ -338,15 +336,20 @@ class BackupCommandTest {
     assertEquals(0, run("delete", "--all"), captured.err());
   }
 
-  private void interrupt() throws IOException {
+  /// Makes a finished backup look unfinished, and returns the id of a snapshot with the same keys.
+  private String interrupt() throws IOException {
+    String snapshot = RestAssured.post("/v1/snapshots").path("id");
     JsonNode manifest = new ObjectMapper().readTree(saved.resolve("manifest.json").toFile());
     Files.delete(saved.resolve("manifest.json"));
     Files.writeString(
         saved.resolve("begun.json"),
         """
-        {"cluster": "small", "clusterId": "%s", "partitions": 256, "epoch": 1, "begun": "%s"}
+        {"cluster": "small", "clusterId": "%s", "partitions": 256, "epoch": 1, "begun": "%s",
+         "snapshot": "%s"}
         """
-            .formatted(manifest.path("clusterId").asText(), manifest.path("begun").asText()));
+            .formatted(
+                manifest.path("clusterId").asText(), manifest.path("begun").asText(), snapshot));
+    return snapshot;
   }
 
   private List<Path> recordFiles() throws IOException {

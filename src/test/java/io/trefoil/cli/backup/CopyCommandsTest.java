@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CopyCommandsTest {
 
   private static final String STATE = "restore-00000000000000aa.json";
+  private static final String SNAPSHOT = "0".repeat(32);
+  private static final String PAGE = "/v1/snapshots/" + SNAPSHOT + "?prefix=&to=1&from=0";
 
   private final TestConsole captured = new TestConsole();
   private FakeStore store;
@@ -195,38 +195,15 @@ class CopyCommandsTest {
   }
 
   @Test
-  void aSmallClusterIsSavedWithFarFewerRequestsThanItHasPartitions() {
-    List<String> keys = IntStream.range(0, 2_000).mapToObj(i -> "k" + i).toList();
-    answer(store, "/v1/cluster", view("00000000000000aa", 4_096));
-    for (int partition = 0; partition < 4_096; partition++) {
-      answer(store, "/v1/cluster/partitions/" + partition + "/keys", "{\"keys\": []}");
-    }
-    answer(store, "/v1/kv?prefix=", page(keys.subList(0, 1_000), "\"k999\""));
-    answer(store, "/v1/kv?prefix=&after=k999", page(keys.subList(1_000, 2_000), "null"));
-    keys.forEach(key -> answer(store, "/v1/kv/" + key, "value"));
+  void aBackupWhoseSnapshotsAreAllLostEndsAsNotDone() {
+    store
+        .failingOperations()
+        .put("GET " + PAGE, Reply.problem(410, "snapshot-gone", "refused", "-"));
 
-    assertEquals(0, backup(store), captured.err());
+    assertEquals(3, backup(store));
 
-    assertTrue(store.requests().size() < 200, store.requests().size() + " requests");
-    assertTrue(captured.out().startsWith("saved 2,000 records"), captured.out());
-  }
-
-  @Test
-  void aClusterWithTooManyKeysToHoldIsListedByPartitionAfterAll() {
-    List<String> keys = IntStream.range(0, BackupKeys.MAX_HELD).mapToObj(i -> "k" + i).toList();
-    answer(store, "/v1/kv?prefix=", page(keys, "\"more\""));
-    answer(store, "/v1/cluster/partitions/0/keys", "{\"keys\": [\"z\"]}");
-    answer(store, "/v1/kv/z", "value");
-
-    assertEquals(0, backup(store), captured.err());
-
-    assertTrue(captured.out().startsWith("saved 1 records"), captured.out());
-  }
-
-  private static String page(List<String> keys, String next) {
-    return keys.stream()
-        .map(key -> "{\"key\": \"" + key + "\"}")
-        .collect(Collectors.joining(",", "{\"keys\": [", "], \"next\": " + next + "}"));
+    assertTrue(captured.err().contains("5 snapshots were lost"), captured.err());
+    assertFalse(Files.exists(folder.resolve("saved/manifest.json")));
   }
 
   private int backup(FakeStore cluster) {
@@ -241,8 +218,8 @@ class CopyCommandsTest {
   private static FakeStore cluster(String id) throws IOException {
     FakeStore store = new FakeStore();
     answer(store, "/v1/cluster", view(id, 1));
-    answer(store, "/v1/cluster/partitions/0/keys", "{\"keys\": []}");
-    answer(store, "/v1/kv?prefix=", page(List.of(), "null"));
+    answer(store, "/v1/snapshots", "{\"id\": \"" + SNAPSHOT + "\", \"time\": \"now\"}");
+    answer(store, PAGE, "{\"records\": [], \"next\": null}");
     return store;
   }
 

@@ -452,6 +452,7 @@ final class Turmoil
         case Outcome.Inspected _,
             Outcome.Transacted _,
             Outcome.Listed _,
+            Outcome.OfSnapshot _,
             Outcome.Unchanged _,
             Outcome.Invalid _,
             Outcome.NotDone _,

@@ -86,6 +86,7 @@ final class Recorder implements Observer {
       case Message.OfRegister _ -> "registers";
       case Message.OfStabilization _ -> "replicas";
       case Message.OfListing _ -> "listings";
+      case Message.OfSnapshot _ -> "snapshots";
       case Message.OfWatch _ -> "watchers";
       case Message.OfReport _ -> "reports";
     };

@@ -57,6 +57,7 @@ record RegisterWords(Names names) {
   String outcome(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> "found " + names.record(record);
+      case Outcome.OfSnapshot snapshot -> snapshot.toString();
       case Outcome.Listed(var keys, _, _) -> "listed " + keys.size() + " keys";
       case Outcome.Inspected(var replicaStates) ->
           "inspected " + replicaStates.size() + " replicas";

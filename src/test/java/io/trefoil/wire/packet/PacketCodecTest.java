@@ -91,6 +91,7 @@ class PacketCodecTest {
             case Message.OfMap(var map) -> map.getClass();
             case Message.OfStabilization(var stabilization) -> stabilization.getClass();
             case Message.OfListing(var listing) -> listing.getClass();
+            case Message.OfSnapshot(var snapshot) -> snapshot.getClass();
             case Message.OfWatch(var watch) -> watch.getClass();
             case Message.OfReport(var report) -> report.getClass();
           });

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
+import io.trefoil.core.model.SnapshotId;
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.LockFile;
 import io.trefoil.files.OwnerOnly;
@@ -27,8 +28,10 @@ public final class BackupFolder implements AutoCloseable {
   private final Path path;
   private final FileChannel marker;
 
-  /// The start of a backup: its cluster, the prefix of its keys, the epoch and the time.
-  public record Start(SourceCluster origin, String prefix, long epoch, String at) {}
+  /// The start of a backup: its cluster, the prefix of its keys, the epoch, and the time and the id
+  /// of its snapshot.
+  public record Start(
+      SourceCluster origin, String prefix, long epoch, String at, String snapshot) {}
 
   private BackupFolder(Path path, FileChannel marker) {
     this.path = path;
@@ -70,28 +73,29 @@ public final class BackupFolder implements AutoCloseable {
     return Optional.of(backup.manifest());
   }
 
-  /// Starts a backup.
+  /// The start of the unfinished backup in this folder; empty if there is none, or if it names no
+  /// snapshot.
   ///
-  /// @param resumes whether an unfinished backup in this folder is continued; else it is replaced
-  /// @return the start of the backup that is continued, or the given one
-  /// @throws CommandFailedException if the unfinished backup is of another cluster or prefix
-  public Start begin(Start start, boolean resumes) throws IOException {
-    Path file = path.resolve(BEGUN);
-    if (Files.exists(file)) {
-      Start before = read(file);
-      requireSame(before.origin(), start.origin(), "an unfinished");
-      requireSame(before.prefix(), start.prefix());
-      if (resumes) {
-        return before;
-      }
+  /// @throws CommandFailedException if it is of another cluster or prefix
+  public Optional<Start> unfinished(SourceCluster origin, String prefix) throws IOException {
+    if (!Files.exists(path.resolve(BEGUN))) {
+      return Optional.empty();
     }
+    Start before = read(path.resolve(BEGUN));
+    requireSame(before.origin(), origin, "an unfinished");
+    requireSame(before.prefix(), prefix);
+    return SnapshotId.parse(before.snapshot()).map(_ -> before);
+  }
+
+  /// Starts a backup. The files of an unfinished one are deleted first, so that the folder never
+  /// has files of two snapshots.
+  public void begin(Start start) throws IOException {
     try (var earlier = Files.newDirectoryStream(path, "partitions-*.records*")) {
       for (Path records : earlier) {
         Files.delete(records);
       }
     }
-    AtomicFile.write(file, json(start));
-    return start;
+    AtomicFile.write(path.resolve(BEGUN), json(start));
   }
 
   private void requireSame(String saved, String prefix) {
@@ -166,7 +170,8 @@ public final class BackupFolder implements AutoCloseable {
                 .put("partitions", start.origin().partitions())
                 .put("prefix", start.prefix())
                 .put("epoch", start.epoch())
-                .put("begun", start.at()));
+                .put("begun", start.at())
+                .put("snapshot", start.snapshot()));
   }
 
   private static Start read(Path file) throws IOException {
@@ -185,7 +190,8 @@ public final class BackupFolder implements AutoCloseable {
         origin,
         json.path("prefix").asText(),
         json.path("epoch").asLong(),
-        json.path("begun").asText());
+        json.path("begun").asText(),
+        json.path("snapshot").asText());
   }
 
   private static boolean isEmpty(Path path) throws IOException {

@@ -19,7 +19,7 @@ import java.util.List;
 /// @param prefix only keys that begin with this text were saved
 /// @param firstEpoch the epoch of the cluster map at the start
 /// @param lastEpoch the epoch of the cluster map at the end
-/// @param begun the time of the start, as ISO 8601
+/// @param begun the time of the snapshot, as ISO 8601
 /// @param finished the time of the end, as ISO 8601
 /// @param files the summaries of the files, in the order of their partitions
 public record Manifest(
@@ -48,14 +48,13 @@ public record Manifest(
 
   /// What the backup holds, in words.
   public String description() {
-    return "%,d records%s, %,d bytes of cluster '%s', from %s to %s"
+    return "%,d records%s, %,d bytes of cluster '%s', as of %s"
         .formatted(
             records(),
             prefix.isEmpty() ? "" : " under '" + OneLine.of(prefix) + "'",
             bytes(),
             origin.cluster(),
-            begun,
-            finished);
+            begun);
   }
 
   /// The manifest as JSON, as in its file.

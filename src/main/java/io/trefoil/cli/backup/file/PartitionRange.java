@@ -13,8 +13,13 @@ public record PartitionRange(int from, int to) {
 
   /// The ranges for all partitions of a cluster, 64 in each file.
   public static List<PartitionRange> of(int partitions) {
-    return IntStream.iterate(0, from -> from < partitions, from -> from + PARTITIONS)
-        .mapToObj(from -> new PartitionRange(from, Math.min(partitions, from + PARTITIONS)))
+    return new PartitionRange(0, partitions).pieces();
+  }
+
+  /// This range in pieces of 64 partitions.
+  public List<PartitionRange> pieces() {
+    return IntStream.iterate(from, first -> first < to, first -> first + PARTITIONS)
+        .mapToObj(first -> new PartitionRange(first, Math.min(to, first + PARTITIONS)))
         .toList();
   }
 
@@ -23,8 +28,7 @@ public record PartitionRange(int from, int to) {
     return "partitions-%07d-%07d.records".formatted(from, to - 1);
   }
 
-  /// The ranges of a backup's files. The keys of a prefix are listed across all partitions, so they
-  /// have one file.
+  /// The ranges of a backup's files. The keys of a prefix have one file.
   public static List<PartitionRange> of(int partitions, String prefix) {
     return prefix.isEmpty() ? of(partitions) : List.of(new PartitionRange(0, partitions));
   }

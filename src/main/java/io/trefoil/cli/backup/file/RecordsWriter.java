@@ -55,8 +55,8 @@ public final class RecordsWriter implements AutoCloseable {
     return writer;
   }
 
-  /// Adds a record.
-  public void add(SavedRecord saved) throws IOException {
+  /// Adds a record. Safe for many threads.
+  public synchronized void add(SavedRecord saved) throws IOException {
     records++;
     bytes += saved.bytes();
     Saved entry =

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The registers of a node in memory. They can be read by partition, by key over all partitions,
@@ -25,7 +26,20 @@ public final class RegisterTable {
   /// The partition of every record that expires.
   private final NavigableMap<Expiry, Integer> expiries = new TreeMap<>();
 
-  /// An independent copy.
+  /// The frozen copies, by the number of their part of a snapshot.
+  private final Map<Long, RegisterTable> views = new TreeMap<>();
+
+  /// Keeps the present registers for [Selection.InSnapshot].
+  public void freeze(long part) {
+    views.put(part, copy());
+  }
+
+  /// Forgets what [#freeze] has kept.
+  public void discard(long part) {
+    views.remove(part);
+  }
+
+  /// An independent copy, without what is frozen.
   public RegisterTable copy() {
     var other = new RegisterTable();
     partitions.forEach((partition, keys) -> other.partitions.put(partition, new TreeMap<>(keys)));
@@ -89,6 +103,7 @@ public final class RegisterTable {
     partitions.clear();
     listed.clear();
     expiries.clear();
+    views.clear();
   }
 
   private void index(int partition, Key key, Register before, Register after) {
@@ -114,6 +129,7 @@ public final class RegisterTable {
   public ScanPage page(Selection selection, Set<Integer> without, int maxBytes) {
     return switch (selection) {
       case Selection.OfPartition part -> ScanPage.take(stored(part), maxBytes);
+      case Selection.InSnapshot frozen -> ScanPage.take(stored(frozen), frozen.most(), maxBytes);
       case Selection.OfKeys(int partition, var keys) ->
           ScanPage.take(
               keys.stream()
@@ -128,6 +144,15 @@ public final class RegisterTable {
       case Selection.ByExpiry(long untilMillis, var after, int most) ->
           ScanPage.takeKeys(stored(expired(untilMillis, after), without), most, maxBytes);
     };
+  }
+
+  private Iterator<StoredRegister> stored(Selection.InSnapshot frozen) {
+    Predicate<Key> wanted = key -> key.text().startsWith(frozen.prefix());
+    return views
+        .get(frozen.part())
+        .stored(
+            new Selection.OfPartition(
+                frozen.partition(), frozen.after(), wanted, Optional.empty()));
   }
 
   private Iterator<StoredRegister> stored(Selection.OfPartition part) {

@@ -20,6 +20,11 @@ public record ScanPage(List<StoredRegister> registers, boolean last) {
     return take(from, Integer.MAX_VALUE, maxBytes, UnaryOperator.identity());
   }
 
+  /// Like [#take], but with at most `most` registers.
+  public static ScanPage take(Iterator<StoredRegister> from, int most, int maxBytes) {
+    return take(from, most, maxBytes, UnaryOperator.identity());
+  }
+
   /// Like [#take], but also limits the number of registers, and keeps each one [without its
   /// content][StoredRegister#withoutContent], so that many pages fit into memory.
   ///

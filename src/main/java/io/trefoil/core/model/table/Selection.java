@@ -15,6 +15,19 @@ public sealed interface Selection {
     int partition();
   }
 
+  /// Registers of a partition as they were when a part of a snapshot was frozen.
+  ///
+  /// @param part the number of the part, which the store must have
+  /// @param prefix the text that the keys begin with; empty for all keys
+  /// @param after start after this key; empty to start with the first
+  /// @param most the maximum number of registers, up to [#MAX_REGISTERS]
+  record InSnapshot(long part, int partition, String prefix, Optional<Key> after, int most)
+      implements InPartition {
+
+    /// This many fit into a packet even with the longest keys, media types and locks.
+    public static final int MAX_REGISTERS = 500;
+  }
+
   /// The registers of the named keys. A key without a register is left out, and nothing else is
   /// read.
   ///

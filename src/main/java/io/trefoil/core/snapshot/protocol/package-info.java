@@ -1,0 +1,2 @@
+/// The messages, alarms and writes of snapshots.
+package io.trefoil.core.snapshot.protocol;

@@ -1,0 +1,135 @@
+package io.trefoil.core.snapshot.reader;
+
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.DecidedWrite;
+import io.trefoil.core.model.HiddenKeys;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.SnapshotId;
+import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.SnapshotRequest;
+import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.snapshot.reader.PartLookup.Merged;
+import io.trefoil.core.snapshot.reader.PartLookup.Range;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Builds one page of a snapshot from a series of lookups. It goes through the partitions in their
+/// order, and looks up the primary of each locked key. The page can end after any key.
+final class PageBuilder {
+
+  /// The approximate size of a page. Its last value may exceed that.
+  private static final int PAGE_BYTES = 512 << 10;
+
+  /// The approximate size of a record in an answer, without key and value.
+  private static final int RECORD_BYTES = 150;
+
+  final long requestNumber;
+  final long beganNanos;
+
+  private final ClusterDirectory directory;
+  private final Set<Rule> rules;
+  private final SnapshotRequest.Read request;
+  private final SequencedMap<Key, Record> values = new LinkedHashMap<>();
+  private int bytes;
+
+  /// What is not on the page yet.
+  private SnapshotRequest.Read rest;
+
+  /// The first records of [#rest], if they have been fetched.
+  private Optional<Merged> fetched = Optional.empty();
+
+  PageBuilder(
+      long requestNumber,
+      SnapshotRequest.Read request,
+      long nanos,
+      ClusterDirectory directory,
+      Set<Rule> rules) {
+    this.requestNumber = requestNumber;
+    this.request = request;
+    this.rest = request;
+    this.beganNanos = nanos;
+    this.directory = directory;
+    this.rules = rules;
+  }
+
+  SnapshotId id() {
+    return request.id();
+  }
+
+  /// Adds the records that are at hand, and returns what must be looked up next; empty if the page
+  /// is complete.
+  Optional<Range> advance() {
+    while (bytes < PAGE_BYTES && !isAtEnd()) {
+      if (fetched.isEmpty()) {
+        return Optional.of(
+            new Range(
+                rest.from(), rest.prefix(), rest.after(), Selection.InSnapshot.MAX_REGISTERS));
+      }
+      Map.Entry<Key, Record> first = fetched.get().records().firstEntry();
+      if (first == null) {
+        rest = fetched.get().end().map(rest::behind).orElseGet(rest::nextPartition);
+        fetched = Optional.empty();
+      } else if (first.getValue().lock().isPresent() && rules.contains(Rule.SNAPSHOT_DECISIONS)) {
+        // A key is the first of all keys that have it as their prefix.
+        Key primary = first.getValue().lock().get().primaryOf(first.getKey()).key();
+        return Optional.of(
+            new Range(directory.partitionOf(primary), primary.text(), Optional.empty(), 1));
+      } else {
+        add(first.getKey(), first.getValue());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Takes the result of the lookup that [#advance] has asked for.
+  void found(Merged result) {
+    if (fetched.isEmpty()) {
+      fetched = Optional.of(result);
+    } else {
+      Map.Entry<Key, Record> locked = fetched.get().records().firstEntry();
+      KeyLock lock = locked.getValue().lock().orElseThrow();
+      add(locked.getKey(), decided(locked.getKey(), lock, result).orElse(locked.getValue()));
+    }
+  }
+
+  /// What the transaction of a lock writes to its key, if it has committed in the snapshot.
+  private static Optional<Record> decided(Key key, KeyLock lock, Merged primaries) {
+    LockId primary = lock.primaryOf(key);
+    return Stream.ofNullable(primaries.records().get(primary.key()))
+        .flatMap(record -> record.decisionOf(primary.version()).stream())
+        .filter(write -> write.lock().equals(new LockId(key, lock.version())))
+        .findFirst()
+        .flatMap(DecidedWrite::record);
+  }
+
+  private void add(Key key, Record record) {
+    Merged source = fetched.orElseThrow();
+    source.records().remove(key);
+    rest = rest.behind(key);
+    if (record.visibleAt(source.wallMillis()) && !HiddenKeys.contains(key)) {
+      values.put(key, record.withLock(Optional.empty()));
+      bytes += RECORD_BYTES + key.bytes() + record.valueBytes();
+    }
+  }
+
+  private boolean isAtEnd() {
+    return rest.from() >= Math.min(rest.to(), directory.partitions());
+  }
+
+  /// Whether the next page would begin later than this one.
+  boolean hasProgress() {
+    return !rest.equals(request);
+  }
+
+  Outcome.SnapshotPage build() {
+    return new Outcome.SnapshotPage(values, isAtEnd() ? Optional.empty() : Optional.of(rest));
+  }
+}

@@ -1,0 +1,127 @@
+package io.trefoil.core.snapshot.reader;
+
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.SnapshotRequest;
+import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Located;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
+import io.trefoil.core.snapshot.protocol.SnapshotTurn;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/// Reads pages of snapshots for the clients of this node. It keeps nothing between two pages, so a
+/// client may ask another node each time. Each page has one lookup under way.
+public final class SnapshotReader {
+
+  /// How many pages are built at once. Further requests are refused as overloaded.
+  private static final int MAX_PAGES = 16;
+
+  /// The wait before a question is repeated. It doubles each time.
+  private static final long FIRST_REPEAT_NANOS = 200_000_000;
+
+  /// After this time a page ends with what it has.
+  private static final long PAGE_NANOS = 1_000_000_000;
+
+  private static final long TIMEOUT_NANOS = SnapshotRequest.TIMEOUT_MILLIS * 1_000_000;
+
+  private final LongSupplier numbers;
+  private final ClusterDirectory directory;
+  private final Set<Rule> rules;
+  private final Map<Long, PartLookup> lookups = new LinkedHashMap<>();
+
+  public SnapshotReader(LongSupplier numbers, ClusterDirectory directory, Set<Rule> rules) {
+    this.numbers = numbers;
+    this.directory = directory;
+    this.rules = rules;
+  }
+
+  /// Begins a page. The request gets exactly one reply.
+  public void read(long requestNumber, SnapshotRequest.Read request, SnapshotTurn turn) {
+    if (lookups.size() >= MAX_PAGES) {
+      turn.reply(requestNumber, new Outcome.NotDone(new Outcome.Reason.Overloaded()));
+    } else {
+      advance(new PageBuilder(requestNumber, request, turn.nanos(), directory, rules), turn);
+    }
+  }
+
+  private void advance(PageBuilder page, SnapshotTurn turn) {
+    Optional<PartLookup.Range> needed = page.advance();
+    if (needed.isEmpty() || page.hasProgress() && turn.nanos() - page.beganNanos >= PAGE_NANOS) {
+      turn.reply(page.requestNumber, page.build());
+    } else {
+      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get());
+      lookups.put(lookup.number, lookup);
+      ask(lookup, turn);
+    }
+  }
+
+  private void ask(PartLookup lookup, SnapshotTurn turn) {
+    for (var question : lookup.questions().entrySet()) {
+      if (directory.isReachable(question.getKey())) {
+        turn.send(directory.peer(question.getKey()), question.getValue());
+      }
+    }
+    long repeat = turn.nanos() + (FIRST_REPEAT_NANOS << lookup.repeats);
+    turn.wakeAt(
+        new SnapshotAlarm.ReaderDue(lookup.number),
+        Math.min(repeat, lookup.page.beganNanos + TIMEOUT_NANOS));
+  }
+
+  /// Takes the owner's answer, and asks the holders.
+  public void located(Located answer, SnapshotTurn turn) {
+    PartLookup lookup = lookups.get(answer.number());
+    if (lookup != null && lookup.locate(answer)) {
+      ask(lookup, turn);
+    }
+  }
+
+  /// Takes a holder's answer, and goes on with the page if it was the last one.
+  public void fetched(NodeId holder, Records answer, SnapshotTurn turn) {
+    PartLookup lookup = lookups.get(answer.number());
+    if (lookup != null && lookup.add(holder, answer)) {
+      end(lookup, turn);
+      lookup.page.found(lookup.merge());
+      advance(lookup.page, turn);
+    }
+  }
+
+  /// Fails a page whose snapshot, or a part of it, no longer exists.
+  public void gone(long number, SnapshotTurn turn) {
+    PartLookup lookup = lookups.get(number);
+    if (lookup != null) {
+      end(lookup, turn);
+      turn.reply(lookup.page.requestNumber, new Outcome.NoSnapshot());
+    }
+  }
+
+  /// Asks again, or fails the page at its deadline. If a needed node is down, the snapshot is lost,
+  /// because no other part may take its place. A node without a lease does not say that: it may be
+  /// the one that is cut off.
+  public void due(long number, SnapshotTurn turn) {
+    PartLookup lookup = lookups.get(number);
+    if (lookup == null) {
+      return;
+    }
+    if (turn.nanos() - lookup.page.beganNanos < TIMEOUT_NANOS) {
+      lookup.repeats++;
+      ask(lookup, turn);
+    } else if (directory.mayVote(turn.now())
+        && !lookup.questions().keySet().stream().allMatch(directory::isReachable)) {
+      gone(number, turn);
+    } else {
+      end(lookup, turn);
+      turn.reply(lookup.page.requestNumber, new Outcome.NotDone(new Outcome.Reason.TimedOut()));
+    }
+  }
+
+  private void end(PartLookup lookup, SnapshotTurn turn) {
+    lookups.remove(lookup.number);
+    turn.cancel(new SnapshotAlarm.ReaderDue(lookup.number));
+  }
+}

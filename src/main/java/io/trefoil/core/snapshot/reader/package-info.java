@@ -1,0 +1,2 @@
+/// Reads the pages of a snapshot for clients.
+package io.trefoil.core.snapshot.reader;
