@@ -1,5 +1,6 @@
 package io.trefoil.simulation;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.node.Node;
@@ -8,6 +9,7 @@ import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.fault.FaultPlan;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.hardware.VirtualClock;
+import io.trefoil.simulation.history.ClientCall;
 import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.history.Linearizability;
 import io.trefoil.simulation.invariant.ForcedPartitions;
@@ -27,7 +29,9 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -132,6 +136,7 @@ public final class Simulation {
       }
       if (well || isLost()) {
         checkHistories();
+        checkSnapshots();
       }
     }
     return Report.of(settings, world, history, forcedPartitions, dataLossGuard, trace.hash());
@@ -332,6 +337,16 @@ public final class Simulation {
         .flatMap(Optional::stream)
         .findFirst()
         .ifPresent(message -> world.violated("every history is linearizable", message));
+  }
+
+  private void checkSnapshots() {
+    Map<Set<Key>, List<ClientCall>> groups = history.byGroup();
+    history.snapshots().stream()
+        .filter(
+            snapshot -> snapshot.records().keySet().stream().noneMatch(forcedPartitions::contains))
+        .flatMap(snapshot -> snapshot.violation(groups, clockErrors.millis()).stream())
+        .findFirst()
+        .ifPresent(message -> world.violated("a snapshot is one instant", message));
   }
 
   private Duration scaled(Duration limit) {

@@ -203,7 +203,7 @@ class GeneratedCodeTest {
   static Map<String, Set<Object>> verdicts() {
     Map<String, Set<Object>> verdicts = new TreeMap<>();
     for (Format format : Format.values()) {
-      for (byte[] sample : format.samples().subList(0, 300)) {
+      for (byte[] sample : format.samples().subList(0, 450)) {
         variants(
             format.name().toLowerCase(Locale.ROOT),
             format.generated(sample).orElseThrow(),

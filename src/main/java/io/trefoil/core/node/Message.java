@@ -12,6 +12,16 @@ import io.trefoil.core.watch.protocol.WatchMessage;
 /// A message of one of the protocols.
 public sealed interface Message {
 
+  /// Whether it may tell what the sender's replicas have accepted. From such messages, somebody
+  /// could learn that a write is chosen.
+  default boolean showsVotes() {
+    return switch (this) {
+      case OfRegister(var inner) -> inner instanceof RegisterMessage.Answer;
+      case OfStabilization _, OfListing _, OfWatch _ -> true;
+      case OfMembership _, OfMap _, OfSnapshot _, OfReport _ -> false;
+    };
+  }
+
   /// Which nodes are alive.
   record OfMembership(MembershipMessage message) implements Message {}
 

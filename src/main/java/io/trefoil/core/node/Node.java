@@ -96,8 +96,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final ListingMachine listings;
   private final SnapshotMachine snapshots;
 
-  /// The answers of this node's replicas that wait for the end of a snapshot's pause. To the
-  /// registers, the pause looks like a slow network.
+  /// The messages that wait for the end of a snapshot's pause. To the other machines, the pause
+  /// looks like a slow network.
   private final ArrayDeque<Map.Entry<Peer, Message>> heldVotes = new ArrayDeque<>();
 
   /// Messages that this node has sent to itself. They bypass the network, and are handled before
@@ -567,7 +567,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
     @Override
     public void send(Peer to, Message message) {
-      if (snapshots.isPaused() && message instanceof Message.OfRegister(RegisterMessage.Answer _)) {
+      if (snapshots.isPaused() && message.showsVotes()) {
         heldVotes.add(Map.entry(to, message));
         return;
       }

@@ -181,6 +181,19 @@ public record ClientCall(
     };
   }
 
+  /// The same call without an answer that came at this time or later, and without repetitions.
+  ClientCall asOf(CallTime time) {
+    return new ClientCall(
+        client,
+        coordinator,
+        operation,
+        ttlMillis,
+        timeoutMillis,
+        invoked,
+        returned.filter(answer -> answer.at.before(time)),
+        List.of());
+  }
+
   /// The same call with its answer.
   ClientCall returning(CallTime at, Outcome outcome) {
     return new ClientCall(

@@ -27,6 +27,7 @@ public final class History {
   /// What watchers were told of each key, as reads that began before everything else.
   private final Map<Key, Map<Version, ClientCall>> told = new LinkedHashMap<>();
 
+  private final List<SnapshotRead> snapshots = new ArrayList<>();
   private long moments;
 
   /// Records a request whose value, if it writes one, never expires.
@@ -103,6 +104,21 @@ public final class History {
     var beginning = new CallTime(0, 0);
     return new ClientCall(WATCHER, 0, read, 0, 0, beginning, Optional.empty(), List.of())
         .returning(new CallTime(++moments, nanos), found);
+  }
+
+  /// A new point in the history, after all that has been recorded.
+  public CallTime now(long nanos) {
+    return new CallTime(++moments, nanos);
+  }
+
+  /// Records what a snapshot has shown.
+  public void add(SnapshotRead snapshot) {
+    snapshots.add(snapshot);
+  }
+
+  /// The snapshots that were read to their end.
+  public List<SnapshotRead> snapshots() {
+    return List.copyOf(snapshots);
   }
 
   /// One call, by its number from [#invoke].

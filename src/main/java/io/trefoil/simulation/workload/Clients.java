@@ -103,6 +103,11 @@ public final class Clients {
     return random;
   }
 
+  /// What they have seen.
+  History history() {
+    return history;
+  }
+
   /// Their world.
   public World world() {
     return world;

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// Clients run transactions on a few keys, and use the same keys with all operations of a
-/// [RegisterMix], which also lists them. After a while they go on with new keys, so that each
-/// history is short enough for an exact check.
+/// [RegisterMix], which also lists them. Snapshots are taken in the middle of that. After a while
+/// they go on with new keys, so that each history is short enough for an exact check.
 public final class Transactions implements Workload {
   private static final int FIRST_CLIENT = 200;
   private static final int CLIENTS = 5;
@@ -30,6 +30,11 @@ public final class Transactions implements Workload {
 
   /// After so many unknown outcomes the clients take new keys: each can double the checker's work.
   private static final int MAX_UNKNOWN = 4;
+
+  /// One of so many calls is soon followed by a snapshot.
+  private static final int CALLS_PER_SNAPSHOT = 12;
+
+  private static final long MAX_SNAPSHOT_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
   private final RegisterMix mix;
   private final Workload others;
@@ -81,6 +86,11 @@ public final class Transactions implements Workload {
     }
     if (keys.isEmpty() || ++calls > CALLS_PER_GROUP || unknown >= MAX_UNKNOWN) {
       takeNewKeys();
+    }
+    if (clients.random().nextInt(CALLS_PER_SNAPSHOT) == 0) {
+      clients.after(
+          Duration.ofNanos(clients.random().nextLong(MAX_SNAPSHOT_DELAY_NANOS)),
+          () -> PendingSnapshot.begin(clients, keys));
     }
     Operation operation = next(clients.random());
     mix.send(

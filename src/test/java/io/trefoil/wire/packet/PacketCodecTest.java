@@ -18,6 +18,7 @@ import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.register.protocol.RegisterMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.wire.RandomMessages;
@@ -50,6 +51,7 @@ class PacketCodecTest {
               MapMessage.class,
               StabilizationMessage.class,
               ListingMessage.class,
+              SnapshotMessage.class,
               WatchMessage.class,
               ReportMessage.class)
           .flatMap(PacketCodecTest::leaves)
