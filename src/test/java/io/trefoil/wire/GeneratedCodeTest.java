@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `-Dtrefoil.samples=N` sets how many random messages are tried.
 class GeneratedCodeTest {
 
-  private static final int SAMPLES = Integer.getInteger("trefoil.samples", 600);
+  private static final int SAMPLES = Integer.getInteger("trefoil.samples", 900);
   private static final int DAMAGES_PER_SAMPLE = 60;
   private static final long CLUSTER = 0x5eedL;
   private static final PacketOpener OPENER = new PacketOpener(() -> ClusterKeys.NONE);
@@ -203,7 +203,7 @@ class GeneratedCodeTest {
   static Map<String, Set<Object>> verdicts() {
     Map<String, Set<Object>> verdicts = new TreeMap<>();
     for (Format format : Format.values()) {
-      for (byte[] sample : format.samples().subList(0, 450)) {
+      for (byte[] sample : format.samples()) {
         variants(
             format.name().toLowerCase(Locale.ROOT),
             format.generated(sample).orElseThrow(),

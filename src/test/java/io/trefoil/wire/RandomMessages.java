@@ -79,7 +79,7 @@ public final class RandomMessages {
   public Message next() {
     last =
         switch (last) {
-          case Message.OfRegister(RegisterMessage.Declined _) ->
+          case Message.OfRegister(RegisterMessage.Heartbeat _) ->
               new Message.OfMembership(new MembershipMessage.Nack(values.bits()));
           case Message.OfRegister(var register) -> new Message.OfRegister(after(register));
           case Message.OfMembership(MembershipMessage.Reconcile _) ->

@@ -131,8 +131,9 @@ public final class RandomValues {
     return new HybridTimestamp(bits());
   }
 
+  /// Its draw is never 0, so it differs from [Ballot#ZERO] in more than its epoch.
   Ballot ballot() {
-    return new Ballot(count(1), time(), new NodeId(bits()), bits(), count(0));
+    return new Ballot(count(1), time(), new NodeId(bits()), bits() | 1, count(0));
   }
 
   Ballot ballotOrZero() {

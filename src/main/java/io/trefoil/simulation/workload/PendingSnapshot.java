@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /// any nodes, so that writes and faults come in between.
 final class PendingSnapshot {
 
-  private static final int MAX_PAUSE_MILLIS = 500;
+  private static final int MAX_PAUSE_MILLIS = 200;
 
   /// How many requests may fail before the client gives up.
   private static final int MAX_FAILURES = 5;
@@ -66,7 +66,11 @@ final class PendingSnapshot {
           new SnapshotRequest.Read(id, key.text(), partition, Optional.empty(), partition + 1);
       world.after(
           Duration.ofMillis(clients.random().nextInt(MAX_PAUSE_MILLIS)),
-          () -> ask(clients.anyHost(), read, answer -> read(id, key, answer)));
+          () ->
+              ask(
+                  failures == 0 ? clients.anyHost() : owner,
+                  read,
+                  answer -> read(id, key, answer)));
     }
   }
 

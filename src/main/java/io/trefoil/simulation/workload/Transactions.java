@@ -32,7 +32,7 @@ public final class Transactions implements Workload {
   private static final int MAX_UNKNOWN = 4;
 
   /// One of so many calls is soon followed by a snapshot.
-  private static final int CALLS_PER_SNAPSHOT = 12;
+  private static final int CALLS_PER_SNAPSHOT = 3;
 
   private static final long MAX_SNAPSHOT_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
