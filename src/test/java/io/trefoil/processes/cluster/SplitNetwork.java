@@ -139,10 +139,7 @@ public final class SplitNetwork implements AutoCloseable {
     ip("netns add " + HUB);
     ip("-n " + HUB + " link add name hub type bridge");
     ip("-n " + HUB + " link set dev hub up");
-    ip("link add name " + PREFIX + " type veth peer name wire0 netns " + HUB);
-    plug(0);
-    ip("addr add " + SUBNET + HERE + "/24 dev " + PREFIX);
-    ip("link set dev " + PREFIX + " up");
+    connectThisProcess();
     for (int node = 1; node <= size; node++) {
       String space = space(node);
       ip("netns add " + space);
@@ -152,6 +149,18 @@ public final class SplitNetwork implements AutoCloseable {
       ip("-n " + space + " link set dev wire up");
       ip("-n " + space + " link set dev lo up");
     }
+  }
+
+  /// This end of the cable gets a local route in place of an address, and no IPv6 address. Whenever
+  /// an address of the machine comes or goes, Chromium aborts its waiting requests with
+  /// `ERR_NETWORK_CHANGED`, which would break the browser tests that run at the same time.
+  private static void connectThisProcess() {
+    ip("link add name " + PREFIX + " type veth peer name wire0 netns " + HUB);
+    plug(0);
+    run("link set dev " + PREFIX + " addrgenmode none"); // Fails on a machine without IPv6.
+    ip("link set dev " + PREFIX + " up");
+    ip("route add local " + SUBNET + HERE + " dev " + PREFIX);
+    ip("route add " + SUBNET + "0/24 dev " + PREFIX + " src " + SUBNET + HERE);
   }
 
   private static void plug(int number) {
