@@ -156,6 +156,34 @@ public final class AsyncTrefoil {
     return calls.start(store, timed -> timed.<T>batch(copy));
   }
 
+  /** See {@link Trefoil#transaction(List)}. */
+  public <T> CompletableFuture<List<Outcome<T>>> transaction(
+      List<? extends Operation<? extends T>> operations) {
+    return transaction(operations, WriteOptions.defaults());
+  }
+
+  /** See {@link Trefoil#transaction(List, WriteOptions)}. */
+  public <T> CompletableFuture<List<Outcome<T>>> transaction(
+      List<? extends Operation<? extends T>> operations, WriteOptions options) {
+    List<Operation<? extends T>> copy = List.copyOf(operations);
+    return calls.start(
+        store.timed(options), timed -> timed.<T>transaction(copy, options.untimed()));
+  }
+
+  /**
+   * See {@link Trefoil#transaction(Function)}. The function runs in the background, and may block.
+   */
+  public <T> CompletableFuture<T> transaction(Function<Transaction, T> function) {
+    return transaction(function, WriteOptions.defaults());
+  }
+
+  /** See {@link Trefoil#transaction(Function, WriteOptions)}. */
+  public <T> CompletableFuture<T> transaction(
+      Function<Transaction, T> function, WriteOptions options) {
+    return calls.start(
+        store.timed(options), timed -> timed.transaction(function, options.untimed()));
+  }
+
   /** See {@link Trefoil#count(String)}. */
   public CompletableFuture<Long> count(String prefix) {
     return count(prefix, ListOptions.defaults());

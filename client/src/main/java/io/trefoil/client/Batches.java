@@ -18,6 +18,10 @@ final class Batches {
   private Batches() {}
 
   static <T> List<Outcome<T>> run(Transport http, List<Operation<? extends T>> operations) {
+    if (operations.stream().anyMatch(Operation::needsTransaction)) {
+      throw new IllegalArgumentException(
+          "a batch takes no checks and no fenced writes; use a transaction");
+    }
     Deadline deadline = Deadline.of(http);
     List<Outcome<T>> outcomes = new ArrayList<>(Collections.nCopies(operations.size(), null));
     for (List<Integer> request : requests(operations)) {

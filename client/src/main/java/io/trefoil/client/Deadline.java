@@ -20,6 +20,14 @@ record Deadline(long nanos) {
     return new Deadline(System.nanoTime() + cut.toNanos());
   }
 
+  /**
+   * Whether there is time for two more attempts like those since {@code begun}, a {@link
+   * System#nanoTime}. A write that the deadline cuts off would have an unknown outcome.
+   */
+  boolean allowsRetry(long begun, int attempts) {
+    return left().toNanos() >= 2 * (System.nanoTime() - begun) / attempts;
+  }
+
   /** Negative when it has passed. */
   Duration left() {
     return Duration.ofNanos(nanos - System.nanoTime());

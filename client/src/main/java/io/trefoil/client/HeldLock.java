@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * it is closed or lost. Thread-safe.
  *
  * <p>A holder can lose its lock, for example during a long outage. Long-running work should react
- * to {@link #lost}, and pass the {@link #fencingToken} to the resources that it changes.
+ * to {@link #lost}, write keys with {@link WriteOptions#fencedBy}, and pass the {@link
+ * #fencingToken} to the other resources that it changes.
  */
 public final class HeldLock implements AutoCloseable {
 
@@ -94,6 +96,28 @@ public final class HeldLock implements AutoCloseable {
     return CompletableFuture.runAsync(this::close, work -> Transport.newThread(work).start());
   }
 
+  String key() {
+    return lock.key;
+  }
+
+  String lastVersion() {
+    return claim.lastVersion();
+  }
+
+  /**
+   * Reads the current version of the lock's key.
+   *
+   * @throws RefusedException if the key no longer has this holder's value
+   */
+  String readVersion(Trefoil store) {
+    Optional<String> version = claim.readVersion(store);
+    if (version.isEmpty()) {
+      loseKey();
+      throw store.refused(RefusedException.LOCK_LOST, lost.getNow(title() + " was released"));
+    }
+    return version.get();
+  }
+
   private void renewUntilOver() {
     try {
       while (!lost.isDone() && !closed.await(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -130,7 +154,7 @@ public final class HeldLock implements AutoCloseable {
   private void renew() {
     try {
       if (!claim.renew(lock.store.within(claim.left()))) {
-        lose(isHeld() ? "its key was deleted or overwritten" : lateness());
+        loseKey();
       }
       lastFailure = "";
     } catch (TrefoilException e) {
@@ -158,9 +182,17 @@ public final class HeldLock implements AutoCloseable {
     return "it was not renewed in time" + (claim.wasSuspended() ? suspended : lastFailure);
   }
 
+  private String title() {
+    return "the lock " + lock.key.substring(Lock.PREFIX.length());
+  }
+
+  private void loseKey() {
+    lose(isHeld() ? "its key was deleted or overwritten" : lateness());
+  }
+
   private void lose(String cause) {
     if (closed.getCount() > 0) {
-      lost.complete("the lock " + lock.key.substring(Lock.PREFIX.length()) + " was lost: " + cause);
+      lost.complete(title() + " was lost: " + cause);
     }
   }
 }

@@ -77,6 +77,16 @@ final class LockClaim {
     }
   }
 
+  /** The last version that this holder knows to be its own. A renewal may have replaced it. */
+  String lastVersion() {
+    return version;
+  }
+
+  /** Reads the key's version; empty if the lock is not this holder's. */
+  Optional<String> readVersion(Trefoil store) {
+    return store.get(lock.key).filter(this::isMine).map(Entry::version);
+  }
+
   private Optional<Written> write(Trefoil store, WriteOptions condition) {
     Stopwatch begun = store.transport().stopwatch();
     Value value = Value.of(lock.holder, "text/plain; charset=utf-8; claim=" + mark);
@@ -92,8 +102,8 @@ final class LockClaim {
   }
 
   private boolean findVersion(Trefoil store) {
-    Optional<Entry> mine = store.get(lock.key).filter(this::isMine);
-    mine.ifPresent(entry -> version = entry.version());
+    Optional<String> mine = readVersion(store);
+    mine.ifPresent(found -> version = found);
     return mine.isPresent();
   }
 

@@ -10,15 +10,15 @@ import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Describes one operation on one key, for {@link Trefoil#batch} or {@link Trefoil#run}. It is
- * immutable and can be reused: each use is a new operation, unless its options have an
- * Idempotency-Key.
+ * Describes one operation on one key, for {@link Trefoil#batch}, {@link Trefoil#transaction(List)}
+ * or {@link Trefoil#run}. It is immutable and can be reused: each use is a new operation, unless
+ * its options have an Idempotency-Key.
  *
  * <p>The factory methods throw {@link IllegalArgumentException} if the key is not 1 to 512 bytes of
  * UTF-8.
@@ -27,6 +27,9 @@ import java.util.function.Function;
  */
 public final class Operation<T> {
   private static final int MAX_KEY_BYTES = 512;
+
+  /** Marks a GET that only checks its condition. It is not sent. */
+  private static final Optional<Parameter> CHECK = parameter("check", "");
 
   /** What a node says about an operation that was done, alone or in a batch. */
   private record Reply(Entry entry, long fencingToken) {
@@ -86,10 +89,30 @@ public final class Operation<T> {
 
   /**
    * Reads the nearest replica, whose value may be stale, but is always from a write that took
-   * effect. Refused if the key has no value. In a batch this is the same as {@link #get}.
+   * effect. Refused if the key has no value. In a batch or a transaction this is the same as {@link
+   * #get}.
    */
   public static Operation<Entry> getNearest(String key) {
     return of("GET", key, parameter("consistency", "one"), Reply::entry);
+  }
+
+  /** Makes a transaction depend on a key that it does not write: the key must have this version. */
+  public static Operation<Void> checkVersion(String key, String version) {
+    return check(key, WriteOptions.defaults().ifVersion(version));
+  }
+
+  /** Like {@link #checkVersion}: the key must have a value. */
+  public static Operation<Void> checkPresent(String key) {
+    return check(key, WriteOptions.defaults().ifPresent());
+  }
+
+  /** Like {@link #checkVersion}: the key must have no value. */
+  public static Operation<Void> checkAbsent(String key) {
+    return check(key, WriteOptions.defaults().ifAbsent());
+  }
+
+  private static Operation<Void> check(String key, WriteOptions condition) {
+    return Operation.<Void>of("GET", key, CHECK, reply -> null).with(condition);
   }
 
   /** Writes a value, replacing the key's old value and its expiry. */
@@ -105,6 +128,11 @@ public final class Operation<T> {
   /** Writes a value only if the key has none. Refused otherwise. */
   public static Operation<Written> create(String key, Value value) {
     return write("POST", key, value);
+  }
+
+  /** Writes a text as {@code text/plain} in UTF-8, only if the key has no value. */
+  public static Operation<Written> create(String key, String text) {
+    return create(key, Value.of(text));
   }
 
   /** Removes a value. Refused if the key has none. */
@@ -135,9 +163,18 @@ public final class Operation<T> {
     return of("POST", key, parameter("expire", "never"), Reply::written);
   }
 
-  /** Returns a copy with these options, which replace any earlier ones. */
+  /**
+   * Returns a copy with these options, which replace any earlier ones.
+   *
+   * @throws IllegalArgumentException if they have {@code min} or {@code max}, and this is no
+   *     addition
+   */
   public Operation<T> with(WriteOptions newOptions) {
-    return new Operation<>(request, result, Objects.requireNonNull(newOptions));
+    boolean isAddition = request.parameter().filter(each -> each.name().equals("add")).isPresent();
+    if (WriteOptions.BOUNDS.stream().anyMatch(newOptions.fields::containsKey) && !isAddition) {
+      throw new IllegalArgumentException("only an addition takes the options min and max");
+    }
+    return new Operation<>(request, result, newOptions);
   }
 
   /** Its key. */
@@ -166,6 +203,7 @@ public final class Operation<T> {
               }
             });
     options.fields.forEach(json::put);
+    bounds().forEach(name -> json.put(name, Long.parseLong(options.fields.get(name))));
     return json;
   }
 
@@ -180,7 +218,32 @@ public final class Operation<T> {
     return request.value().map(Value::size).orElse(0);
   }
 
-  private boolean isRead() {
+  /** Whether nodes can execute this only as a part of a transaction. */
+  boolean needsTransaction() {
+    return options.fence.isPresent() || request.parameter().equals(CHECK);
+  }
+
+  void requireFitForTransaction() {
+    if (options.fence.isPresent() || options.fields.containsKey("idempotencyKey")) {
+      throw new IllegalArgumentException(
+          "give fencedBy or idempotencyKey to the whole transaction, not to " + this);
+    }
+    // A node would take such a read for a check, and would not send the value.
+    if (isRead() && !options.fields.isEmpty() && !request.parameter().equals(CHECK)) {
+      throw new IllegalArgumentException(
+          "a read in a transaction takes no options; add a check such as Operation.checkVersion");
+    }
+  }
+
+  private List<String> bounds() {
+    return WriteOptions.BOUNDS.stream().filter(options.fields::containsKey).toList();
+  }
+
+  boolean isDelete() {
+    return request.method().equals("DELETE");
+  }
+
+  boolean isRead() {
     return request.method().equals("GET");
   }
 
@@ -194,6 +257,9 @@ public final class Operation<T> {
             .parameter()
             .map(each -> KeyPath.of("/v1/kv", key(), each.name(), each.value()))
             .orElseGet(() -> KeyPath.of("/v1/kv", key()));
+    for (String bound : bounds()) {
+      path += "&" + bound + "=" + options.fields.get(bound);
+    }
     HttpCall call =
         HttpCall.of(request.method(), path, request.value().map(Value::bytes).orElse(new byte[0]));
     for (var field : options.fields.entrySet()) {
@@ -203,6 +269,7 @@ public final class Operation<T> {
             case "ttl" -> call.with("Trefoil-TTL", value);
             case "ifMatch" -> call.with("If-Match", EntityTag.quoted(value));
             case "ifNoneMatch" -> call.with("If-None-Match", value);
+            case "min", "max" -> call;
             default -> call.with(HttpCall.IDEMPOTENCY_KEY, value);
           };
     }

@@ -22,7 +22,7 @@ public sealed interface Outcome<T> {
    * The operation was done.
    *
    * @param value the operation's result
-   * @param answer the HTTP answer; in a batch, the answer to the whole request
+   * @param answer the HTTP answer; in a batch or a transaction, the answer to the whole request
    */
   record Done<T>(T value, Answer.Done answer) implements Outcome<T> {
     @Override

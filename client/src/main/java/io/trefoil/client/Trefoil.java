@@ -45,8 +45,8 @@ import java.util.stream.Stream;
  */
 public final class Trefoil implements AutoCloseable {
   private final Transport transport;
-  private final Updates updates;
   private final AsyncCalls calls;
+  final KeyQueues queues;
 
   /**
    * Limits how many lock waiters of this client list their queues at once. Many waiters would
@@ -56,14 +56,14 @@ public final class Trefoil implements AutoCloseable {
 
   Trefoil(Transport transport) {
     this.transport = transport;
-    this.updates = new Updates();
+    this.queues = new KeyQueues();
     this.calls = new AsyncCalls();
     this.queueListings = new Semaphore(2, true);
   }
 
   private Trefoil(Trefoil origin, Duration timeout) {
     this.transport = origin.transport.withTimeout(timeout);
-    this.updates = origin.updates;
+    this.queues = origin.queues;
     this.calls = origin.calls;
     this.queueListings = origin.queueListings;
   }
@@ -236,8 +236,8 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Like {@link #add(String,long)}, with options. A {@link WriteOptions#ttl} applies only if the
-   * addition creates the key.
+   * Like {@link #add(String,long)}, with options such as {@link WriteOptions#min}. A {@link
+   * WriteOptions#ttl} applies only if the addition creates the key.
    *
    * @throws RefusedException also if a condition in the options does not hold
    */
@@ -302,13 +302,13 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Like {@link #update(String,Function)}, with a time to live or a timeout. The returned entry
-   * does not show the new expiry; {@link #get} does.
+   * Like {@link #update(String,Function)}, with a time to live, a fence or a timeout. The returned
+   * entry does not show the new expiry; {@link #get} does.
    *
    * @throws IllegalArgumentException if the options have a condition or an Idempotency-Key
    */
   public Entry update(String key, Function<Optional<Entry>, Value> function, WriteOptions options) {
-    return updates.run(timed(options), key, function, options);
+    return Updates.run(timed(options), key, function, options);
   }
 
   /**
@@ -316,6 +316,9 @@ public final class Trefoil implements AutoCloseable {
    * TrefoilException}.
    */
   public <T> Outcome<T> run(Operation<T> operation) {
+    if (operation.needsTransaction()) {
+      return Transactions.runAlone(timed(operation.options), operation);
+    }
     Answer answer = timed(operation.options).transport.send(operation.named().call());
     return answer instanceof Answer.Done done
         ? new Outcome.Done<>(operation.resultOf(done), done)
@@ -332,6 +335,60 @@ public final class Trefoil implements AutoCloseable {
    */
   public <T> List<Outcome<T>> batch(List<? extends Operation<? extends T>> operations) {
     return Batches.<T>run(transport, List.copyOf(operations));
+  }
+
+  /**
+   * Executes all of the operations or none, in one request (docs/guides/transactions.md). They take
+   * effect at one instant, and each sees the earlier ones. Nodes accept 1,000 operations that write
+   * 1 MiB in all.
+   *
+   * @return one outcome for each operation, in the same order. Reading or deleting a key that has
+   *     no value gives {@link Outcome.Refused}, but does not stop the transaction. All other
+   *     outcomes are {@link Outcome.Done}
+   * @throws RefusedException if a condition does not hold. Nothing was written, and {@link
+   *     RefusedException#failedOperations} tells why
+   */
+  public <T> List<Outcome<T>> transaction(List<? extends Operation<? extends T>> operations) {
+    return transaction(operations, WriteOptions.defaults());
+  }
+
+  /**
+   * Like {@link #transaction(List)}, with a fence, an Idempotency-Key or a timeout.
+   *
+   * @throws IllegalArgumentException if any other option is set
+   */
+  public <T> List<Outcome<T>> transaction(
+      List<? extends Operation<? extends T>> operations, WriteOptions options) {
+    options.requireOnly("a transaction", "fencedBy", "idempotencyKey", "timeout");
+    return Transactions.<T>run(timed(options), List.copyOf(operations), options);
+  }
+
+  /**
+   * Runs a function that reads and writes any keys, as if nothing else ran at the same time. Its
+   * writes are committed together, and only if no key that it has read has changed. Otherwise the
+   * function runs again, so it should have no other side effects.
+   *
+   * <p>A run that will be repeated may see some keys from before another transaction, and others
+   * from after it. Neither its result nor its exception reaches the caller. If the function throws
+   * after consistent reads, nothing is written, and the caller gets the exception.
+   *
+   * @return the result of the run that was committed, which may be null
+   * @throws NotDoneException with the problem {@code contended}, if others kept changing the keys
+   *     until the timeout
+   * @throws UnknownOutcomeException if the last run may or may not have been committed
+   */
+  public <T> T transaction(Function<Transaction, T> function) {
+    return transaction(function, WriteOptions.defaults());
+  }
+
+  /**
+   * Like {@link #transaction(Function)}, with a fence, or with a timeout for all runs together.
+   *
+   * @throws IllegalArgumentException if any other option is set
+   */
+  public <T> T transaction(Function<Transaction, T> function, WriteOptions options) {
+    options.requireOnly("a transaction function", "fencedBy", "timeout");
+    return new TransactionLoop(timed(options), options).run(function);
   }
 
   /**
@@ -477,6 +534,10 @@ public final class Trefoil implements AutoCloseable {
 
   NotDoneException notDone(String name, String detail) {
     return new NotDoneException(RequestProblem.notDone(name, detail, transport.endpoints().get(0)));
+  }
+
+  RefusedException refused(String name, String detail) {
+    return new RefusedException(RequestProblem.refused(name, detail, transport.endpoints().get(0)));
   }
 
   /** Restores the thread's interrupt flag, and returns the exception for an interrupted call. */

@@ -2,13 +2,16 @@ package io.trefoil.client;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * The options of a write: a condition, a time to live, an Idempotency-Key and a timeout. Immutable:
- * each method returns a copy, as in {@code
+ * The options of a write: a condition, a fence, bounds for a sum, a time to live, an
+ * Idempotency-Key and a timeout. Immutable: each method returns a copy, as in {@code
  * WriteOptions.defaults().ifAbsent().ttl(Duration.ofMinutes(5))}.
  *
  * <p>A write whose condition does not hold is refused ({@link RefusedException}). Nodes reject
@@ -19,19 +22,29 @@ public final class WriteOptions {
   /** Nodes accept at most ten digits, so longer times are sent in seconds. */
   private static final long MAX_MILLIS = 9_999_999_999L;
 
+  /** The fields that only an addition takes. They are numbers, and are sent in the query. */
+  static final List<String> BOUNDS = List.of("min", "max");
+
   /** The options that go to the node, by their field names in a batch. */
   final Map<String, String> fields;
 
   final Optional<Duration> timeout;
+  final Optional<HeldLock> fence;
 
-  private WriteOptions(Map<String, String> fields, Optional<Duration> timeout) {
+  private WriteOptions(
+      Map<String, String> fields, Optional<Duration> timeout, Optional<HeldLock> fence) {
+    if (fence.isPresent() && fields.containsKey("idempotencyKey")) {
+      throw new IllegalArgumentException(
+          "a fenced write cannot have its own Idempotency-Key: each renewal changes the request");
+    }
     this.fields = fields;
     this.timeout = timeout;
+    this.fence = fence;
   }
 
   /** No condition, no expiry, and the client's timeout. */
   public static WriteOptions defaults() {
-    return new WriteOptions(Map.of(), Optional.empty());
+    return new WriteOptions(Map.of(), Optional.empty(), Optional.empty());
   }
 
   /**
@@ -63,6 +76,30 @@ public final class WriteOptions {
     return with("ifNoneMatch", "*");
   }
 
+  /** Adds only if the sum is at least this. Otherwise the problem is {@code out-of-bounds}. */
+  public WriteOptions min(long lowest) {
+    return with("min", Long.toString(lowest));
+  }
+
+  /** Adds only if the sum is at most this. Otherwise the problem is {@code out-of-bounds}. */
+  public WriteOptions max(long highest) {
+    return with("max", Long.toString(highest));
+  }
+
+  /**
+   * Writes only while this lock is held. The cluster checks the lock in one transaction with the
+   * write, so the write cannot take effect after another holder has got the lock, however long this
+   * process pauses. If the lock has expired, was released or has another holder, the write is
+   * refused ({@link RefusedException#isLockLost}).
+   *
+   * <p>This option is for single writes, updates and whole transactions, and not for batches.
+   *
+   * @throws IllegalArgumentException in combination with {@link #idempotencyKey}
+   */
+  public WriteOptions fencedBy(HeldLock lock) {
+    return new WriteOptions(fields, timeout, Optional.of(lock));
+  }
+
   /**
    * Sets the write's Idempotency-Key. Calls that send the same write with the same Idempotency-Key
    * are executed only once, within the nodes' idempotency time of one minute by default. Use this
@@ -77,22 +114,42 @@ public final class WriteOptions {
 
   /**
    * Sets the timeout for this write, including all retries, in place of the client's. It is ignored
-   * in a batch.
+   * for an operation inside a batch or a transaction.
    *
    * @throws IllegalArgumentException if the time is not positive
    */
   public WriteOptions timeout(Duration time) {
-    return new WriteOptions(fields, Optional.of(positive("timeout", time)));
+    return new WriteOptions(fields, Optional.of(positive("timeout", time)), fence);
   }
 
   WriteOptions untimed() {
-    return new WriteOptions(fields, Optional.empty());
+    return new WriteOptions(fields, Optional.empty(), fence);
+  }
+
+  WriteOptions unfenced() {
+    return new WriteOptions(fields, timeout, Optional.empty());
+  }
+
+  boolean allowsSum(long sum) {
+    return (!fields.containsKey("min") || sum >= Long.parseLong(fields.get("min")))
+        && (!fields.containsKey("max") || sum <= Long.parseLong(fields.get("max")));
+  }
+
+  /** Throws {@link IllegalArgumentException} if an option is set that the call would ignore. */
+  void requireOnly(String call, String... allowed) {
+    Set<String> given = new TreeSet<>(fields.keySet());
+    timeout.ifPresent(any -> given.add("timeout"));
+    fence.ifPresent(any -> given.add("fencedBy"));
+    if (!List.of(allowed).containsAll(given)) {
+      throw new IllegalArgumentException(
+          call + " takes only these options: " + String.join(", ", allowed));
+    }
   }
 
   private WriteOptions with(String field, String value) {
     Map<String, String> more = new HashMap<>(fields);
     more.put(field, Objects.requireNonNull(value, field));
-    return new WriteOptions(more, timeout);
+    return new WriteOptions(more, timeout, fence);
   }
 
   static String text(Duration ttl) {

@@ -77,6 +77,15 @@ class HeldLockTest extends StandIns {
     assertTrue(held.isHeld() && held.remaining().compareTo(TTL) < 0);
   }
 
+  @Test
+  void aFencedWriteWithAnUnknownOutcomeIsNotSentAsANewTransaction() {
+    var fenced = WriteOptions.defaults().fencedBy(acquire(node(WRITTEN)));
+    StandIn node = node(Reply.problem(503, "timeout", "unknown"));
+    Trefoil store = withoutRetries(node);
+    assertThrows(UnknownOutcomeException.class, () -> store.add("b", 1, fenced));
+    assertEquals(1, node.seen.size());
+  }
+
   /** Takes a lock whose renewals go to this node. */
   private HeldLock acquire(StandIn node) {
     return acquire(open(builder(node).timeout(TTL)));

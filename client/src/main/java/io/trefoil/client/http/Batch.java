@@ -75,12 +75,17 @@ final class Batch {
   }
 
   private HttpCall call() {
-    ObjectNode document = JsonNodeFactory.instance.objectNode();
-    document.putArray("operations").addAll(open.stream().map(operations::get).toList());
-    return HttpCall.of("POST", "/v1/kv:batch", Json.bytes(document))
-        .with("Content-Type", "application/json")
-        .taking(NODE_TIME)
+    return post("/v1/kv:batch", open.stream().map(operations::get).toList())
         .repeated(areReadsLeft() ? Repeat.READ : repeat);
+  }
+
+  /** A request whose body is a list of operations. */
+  static HttpCall post(String path, List<? extends JsonNode> operations) {
+    ObjectNode document = JsonNodeFactory.instance.objectNode();
+    document.putArray("operations").addAll(operations);
+    return HttpCall.of("POST", path, Json.bytes(document))
+        .with("Content-Type", "application/json")
+        .taking(NODE_TIME);
   }
 
   private boolean areReadsLeft() {

@@ -1,5 +1,6 @@
 package io.trefoil.client.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * One HTTP request, which can be sent to any node. Immutable. Paths are percent-encoded ({@link
@@ -84,6 +86,20 @@ public final class HttpCall {
   /** A DELETE request. */
   public static HttpCall delete(String path) {
     return of("DELETE", path, new byte[0]);
+  }
+
+  /**
+   * A transaction that is safe to retry: it only reads, or it has an Idempotency-Key.
+   *
+   * @param operations JSON objects as {@code POST /v1/kv:transaction} takes them
+   * @param idempotencyKey empty for a random one
+   */
+  public static HttpCall transaction(
+      List<? extends JsonNode> operations, Optional<String> idempotencyKey) {
+    HttpCall call = Batch.post("/v1/kv:transaction", operations).expecting("outcomes");
+    return operations.stream().allMatch(Batch::isRead)
+        ? call.repeated(Repeat.READ)
+        : call.with(IDEMPOTENCY_KEY, idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param name the last part of the type {@code urn:trefoil:problem:NAME} (see "Errors" in
  *     docs/reference/http.md). The client itself uses {@code unreachable}, {@code no-answer},
  *     {@code not-understood}, {@code not-ready}, {@code timeout}, {@code contended}, {@code
- *     interrupted} and {@code closed}
+ *     lock-lost}, {@code interrupted} and {@code closed}
  * @param status the HTTP status; 0 if there was no answer
  * @param outcome whether the operation was done
  * @param detail a message for people
@@ -41,6 +41,17 @@ public record RequestProblem(
         name, 0, OutcomeKind.NONE, detail, Duration.ZERO, endpoint, MissingNode.getInstance());
   }
 
+  /** A refusal that the client concluded from what it has read. */
+  public static RequestProblem refused(String name, String detail, URI endpoint) {
+    return notDone(name, detail, endpoint).with(OutcomeKind.REFUSED, detail);
+  }
+
+  /** Reads the problem of one operation in the answer to a transaction. */
+  public static RequestProblem ofRefusedOperation(URI endpoint, JsonNode document) {
+    RequestProblem problem = ProblemReader.ofPart(endpoint, false, document);
+    return problem.with(OutcomeKind.REFUSED, problem.detail);
+  }
+
   /**
    * Whether the same request may succeed later or at another node: nothing was done, the request
    * itself is valid, and its caller has not stopped it.
@@ -56,7 +67,7 @@ public record RequestProblem(
    */
   public boolean isPassing() {
     return status == 0
-        ? !name.equals("interrupted") && !name.equals("closed")
+        ? outcome != OutcomeKind.REFUSED && !name.equals("interrupted") && !name.equals("closed")
         : status == 408 || status == 429 || status >= 500;
   }
 
