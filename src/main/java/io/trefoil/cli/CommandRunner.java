@@ -29,6 +29,7 @@ import io.trefoil.cli.keys.ExpireCommand;
 import io.trefoil.cli.keys.GetCommand;
 import io.trefoil.cli.keys.ListCommand;
 import io.trefoil.cli.keys.PutCommand;
+import io.trefoil.cli.keys.TransactionCommand;
 import io.trefoil.cli.keys.WatchCommand;
 import io.trefoil.cli.load.LoadCommand;
 import io.trefoil.cli.local.LocalCommand;
@@ -114,6 +115,7 @@ public final class CommandRunner {
         new ListCommand(),
         new CountCommand(),
         new BatchCommand(),
+        new TransactionCommand(),
         new WatchCommand(),
         new LockCommand(),
         new LoadCommand(),

@@ -29,7 +29,7 @@ public final class Failures {
             .put("status", problem.status())
             .put("detail", problem.detail())
             .put("endpoint", problem.endpoint().toString());
-    Stream.of("version", "missing")
+    Stream.of("version", "missing", "failed")
         .filter(problem.document()::has)
         .forEach(field -> json.set(field, problem.document().get(field)));
     return new CommandFailedException(exitCode, problem.message() + advice(problem), json);

@@ -4,6 +4,7 @@ import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
+import io.trefoil.client.WriteOptions;
 import io.trefoil.core.model.Key;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,10 +16,11 @@ import picocli.CommandLine.Parameters;
     name = "add",
     header = "Add to the number that a key holds, and print the sum.",
     description =
-        "A key without a value counts as 0. If the value is no number, the exit code is 1.",
+        "A key without a value counts as 0. If the value is no number, or the sum is out of"
+            + " bounds, nothing changes and the exit code is 1.",
     footer = {
       "  trefoil add visits",
-      "  trefoil add stock -5",
+      "  trefoil add stock -5 --min 0      # refused if fewer than 5 are left",
       "  trefoil add rate/alice --ttl 1m   # it begins at 0 again after a minute"
     })
 public final class AddCommand extends ResultCommand {
@@ -44,9 +46,18 @@ public final class AddCommand extends ResultCommand {
           "How long a new key lives, such as 30s or 7d. An existing key keeps its expiry.")
   private String ttl;
 
+  @Option(names = "--min", paramLabel = "NUMBER", description = "Only if the sum is at least this.")
+  private Long min;
+
+  @Option(names = "--max", paramLabel = "NUMBER", description = "Only if the sum is at most this.")
+  private Long max;
+
   @Override
   protected void run() {
-    var done = nodes.run(Operation.add(key.text(), amount).with(change.options(ttl)));
+    WriteOptions options = change.options(ttl);
+    options = min == null ? options : options.min(min);
+    options = max == null ? options : options.max(max);
+    var done = nodes.run(Operation.add(key.text(), amount).with(options));
     String sum = done.value().toString();
     printResult(KeyJson.summary(key, done.answer()).put("value", sum), sum);
   }

@@ -14,6 +14,7 @@ import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Subcommand;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
@@ -151,12 +152,7 @@ public final class BatchCommand extends Subcommand {
       }
       String key = OneLine.of(line.path("key").asText());
       switch (results.next()) {
-        case KeyResult.Done done -> {
-          boolean hasValue = done.outcome().has("value") || done.outcome().has("base64");
-          print(
-              done.outcome(),
-              "done " + key + (hasValue ? ": " + OneLine.value(done.outcome()) : ""));
-        }
+        case KeyResult.Done done -> print(done.outcome(), doneLine(key, done.outcome()));
         case KeyResult.Failed(RequestProblem problem, _) -> {
           worst = worse(worst, exitCode(problem));
           print(
@@ -167,6 +163,11 @@ public final class BatchCommand extends Subcommand {
     }
     console.out().flush();
     return worst;
+  }
+
+  /// How an operation that was done is printed: with its value, if the outcome has one.
+  static String doneLine(String key, JsonNode outcome) {
+    return "done " + key + (Json.hasValue(outcome) ? ": " + OneLine.value(outcome) : "");
   }
 
   private void print(JsonNode outcome, String text) {
