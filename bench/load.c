@@ -49,7 +49,7 @@ typedef struct { char cause[64]; long operations; } Failures;
 static const char *const SUCCESS = NULL, REFUSED[] = "refused", UNKNOWN[] = "unknown";
 
 static char **arguments, *prefix, pool[POOL_BYTES];
-static long keys, value_bytes, reads, pipeline, batch, fill, zipf, add, once, send_buffer;
+static long keys, value_bytes, reads, pipeline, batch, fill, zipf, add, once, transfer, send_buffer;
 static long filled, busy, done, failed, latencies[BUCKETS];
 static long done_in_time, whole_in_time, refused_in_time; // between 'start' and 'end'
 static Failures failures[CAUSES];
@@ -100,6 +100,14 @@ static void choose_key(Connection *c) {
   if (!c->repeats) snprintf(c->key, sizeof c->key, "%s:%012ld", prefix, next_key());
 }
 
+// The second key of a transfer.
+static char *other_key(Connection *c) {
+  static char key[sizeof c->key];
+  do snprintf(key, sizeof key, "%s:%012ld", prefix, next_key());
+  while (!strcmp(key, c->key));
+  return key;
+}
+
 static void count_failure(const char *cause, long operations) {
   Failures *each = failures;
   while (*each->cause && strcmp(each->cause, cause))
@@ -132,6 +140,21 @@ static void count(Connection *c, const char *cause, long operations) {
 
 // Trefoil's HTTP API.
 
+static void http_post_lines(Connection *c, const char *path, Buffer *lines) {
+  print(&c->out, "POST %s HTTP/1.1\r\nHost: 127.0.0.1\r\n", path);
+  if (transfer && once) print(&c->out, "Idempotency-Key: %08lx%08lx\r\n", lrand48(), lrand48());
+  print(&c->out, "Content-Type: application/x-ndjson\r\nContent-Length: %ld\r\n\r\n", lines->size);
+  append(&c->out, lines->bytes, lines->size);
+}
+
+static void http_ask_transfer(Connection *c) {
+  static Buffer lines;
+  lines.size = 0;
+  print(&lines, "{\"method\":\"POST\",\"key\":\"%s\",\"add\":-1,\"min\":0}\n", c->key);
+  print(&lines, "{\"method\":\"POST\",\"key\":\"%s\",\"add\":1}\n", other_key(c));
+  http_post_lines(c, "/v1/kv:transaction", &lines);
+}
+
 static void http_ask_batch(Connection *c) {
   static Buffer lines;
   lines.size = 0;
@@ -141,17 +164,18 @@ static void http_ask_batch(Connection *c) {
     append(&lines, value(), value_bytes);
     append(&lines, "\"}\n", 3);
   }
-  print(&c->out, "POST /v1/kv:batch HTTP/1.1\r\nHost: 127.0.0.1\r\n");
-  print(&c->out, "Content-Type: application/x-ndjson\r\nContent-Length: %ld\r\n\r\n", lines.size);
-  append(&c->out, lines.bytes, lines.size);
+  http_post_lines(c, "/v1/kv:batch", &lines);
 }
 
 static void http_ask(Connection *c) {
   if (batch > 1) return http_ask_batch(c);
+  if (c->writes && transfer) return http_ask_transfer(c);
   bool adds = c->writes && add;
   long size = c->writes && !add ? value_bytes : 0;
   char *method = adds ? "POST" : c->writes ? "PUT" : "GET";
-  print(&c->out, "%s /v1/kv/%s%s HTTP/1.1\r\nHost: 127.0.0.1\r\n", method, c->key, adds ? "?add=1" : "");
+  print(&c->out, "%s /v1/kv/%s", method, c->key);
+  if (adds) print(&c->out, "?add=%ld", add);
+  print(&c->out, " HTTP/1.1\r\nHost: 127.0.0.1\r\n");
   if (c->writes && once) print(&c->out, "Idempotency-Key: %08lx%08lx\r\n", lrand48(), lrand48());
   if (c->writes) print(&c->out, "Content-Type: application/octet-stream\r\nContent-Length: %ld\r\n", size);
   append(&c->out, "\r\n", 2);
@@ -276,6 +300,16 @@ static void grpc_flow(Connection *c) {
   h->stream_window -= allowed;
 }
 
+// Appends a put to the list 'success' of a TxnRequest.
+static void grpc_txn_put(Buffer *txn, const char *key) {
+  static Buffer put, operation;
+  put.size = operation.size = 0;
+  protobuf_field(&put, 1, key, strlen(key));
+  protobuf_field(&put, 2, value(), value_bytes);
+  protobuf_field(&operation, 2, put.bytes, put.size);
+  protobuf_field(txn, 2, operation.bytes, operation.size);
+}
+
 static void grpc_ask(Connection *c) {
   Http2 *h = &c->http2;
   bool first = !h->stream;
@@ -289,14 +323,20 @@ static void grpc_ask(Connection *c) {
   h->received = c->message.size = 0;
 
   // HPACK (RFC 7541): POST, http, the path; then three headers, which later requests name by index.
-  char headers[128], *path = c->writes ? "/etcdserverpb.KV/Put" : "/etcdserverpb.KV/Range";
+  char headers[128];
+  char *path = !c->writes ? "/etcdserverpb.KV/Range" : transfer ? "/etcdserverpb.KV/Txn" : "/etcdserverpb.KV/Put";
   char *others = first ? "\x41\x01h" "\x5f\x10" "application/grpc" "\x40\x02te\x08trailers" : "\xc0\xbf\xbe";
   int size = sprintf(headers, "\x83\x86\x04%c%s%s", (int)strlen(path), path, others);
   append(frame(c, HEADERS, END_HEADERS, h->stream, size), headers, size);
 
   put_number(&c->message, 0, 5); // not compressed, and room for the length
-  protobuf_field(&c->message, 1, c->key, strlen(c->key));
-  if (c->writes) protobuf_field(&c->message, 2, value(), value_bytes);
+  if (c->writes && transfer) {
+    grpc_txn_put(&c->message, c->key);
+    grpc_txn_put(&c->message, other_key(c));
+  } else {
+    protobuf_field(&c->message, 1, c->key, strlen(c->key));
+    if (c->writes) protobuf_field(&c->message, 2, value(), value_bytes);
+  }
   memcpy(c->message.bytes + 1, &(uint32_t){htonl(c->message.size - 5)}, 4);
   grpc_flow(c);
 }
@@ -437,6 +477,9 @@ static void configure(void) {
   reads = number("reads"), value_bytes = number("value_bytes");
   add = number("add"), once = number("once"), pipeline = number("pipeline"), batch = number("batch");
   send_buffer = number("send_buffer"), timeout = atof(text("timeout"));
+  transfer = number("transfer");
+  if (transfer && (keys < 2 || fill || protocol.ask == resp_ask))
+    errx(2, "transfers need at least two keys, fill=0, and http or grpc");
   srand48(now() * 1e6);
   for (int i = 0; i < POOL_BYTES; i++) pool[i] = '0' + lrand48() % 32; // JSON needs no escapes for these
 }

@@ -28,7 +28,8 @@ class Load(NamedTuple):
     prefix: str = "key"  # a key is the prefix, a colon and twelve digits, as in redis-benchmark
     zipf: bool = False  # key n is chosen in proportion to 1/n; otherwise all equally often
     fill: bool = False  # writes each key once, and repeats what fails
-    add: bool = False  # a write adds 1; etcd gets a plain put
+    add: int = 0  # a write adds this amount (over the Redis protocol, 1); etcd gets a plain put
+    transfer: bool = False  # a write moves 1 between two keys, with min 0; etcd gets a Txn of two plain puts
     once: bool = False  # a write has an Idempotency-Key; etcd gets a plain put
     pipeline: int = 1  # commands that are sent together, with the Redis protocol; each chooses its own key
     batch: int = 1  # above 1, each HTTP request is a batch of so many writes; each chooses its own key

@@ -47,7 +47,10 @@ def cores(text):
 
 
 def parse():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter,
+                                     epilog="A ratio such as ×1.20 ± 0.05 is followed by its standard error over the "
+                                            "rounds. A difference of less than two standard errors may be noise; four "
+                                            "times as many rounds halve the error.")
     add = parser.add_argument
     add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
     add("builds", nargs="+", type=build, metavar="NAME=PATH",

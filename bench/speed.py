@@ -6,6 +6,8 @@ from clusters import PORTS, Etcd, Trefoil
 from load import Load, alternate, trial, warm_up
 
 LARGE = Load(32, clients=16, value_bytes=1 << 20, prefix="large")
+TRANSFER = Load(10_000, reads=0, transfer=True, value_bytes=10, prefix="account")
+OPENING_BALANCE = 10**9  # so much that no transfer is refused
 NEW_KEYS = 2**31  # so many that hardly any is chosen twice
 MAX_RESTARTS = 3  # Each takes half a minute.
 
@@ -23,8 +25,10 @@ def loads(keys):
         "hot-put": Load(1, reads=0),
         "hot-mixed": Load(1),
         "ten-keys-mixed": Load(min(10, keys)),
-        "hot-add": Load(1, reads=0, add=True, prefix="counter"),
+        "hot-add": Load(1, reads=0, add=1, prefix="counter"),
         "hot-once": Load(1, reads=0, once=True, prefix="once"),
+        "transfer-64": TRANSFER,
+        "transfer-ten": TRANSFER._replace(keys=10),
         "insert-64": Load(NEW_KEYS, reads=0, prefix="new"),
         "large-16": LARGE,
     }
@@ -64,6 +68,10 @@ def speed(options):
             if load is LARGE:
                 for cluster in clusters:
                     trial(cluster, load._replace(fill=True, clients=3))
+            if load.transfer:
+                for cluster in clusters:
+                    trial(cluster, load._replace(transfer=False, fill=True, add=OPENING_BALANCE))
+                    warm_up(cluster, [load], options.warm_up / 3)  # No other cell runs the code of transactions.
             # Where one request takes long, the beginning of a trial would weigh too much.
             seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
             yield from row(cell, lambda cluster: trial(cluster, load, seconds), options.rounds)
