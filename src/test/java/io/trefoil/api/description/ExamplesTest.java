@@ -13,6 +13,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.Programs;
 import io.trefoil.api.RealNode;
+import io.trefoil.cli.TestConsole;
 import jakarta.ws.rs.WebApplicationException;
 import java.io.IOException;
 import java.net.URI;
@@ -23,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,20 +99,36 @@ class ExamplesTest {
 
   @Test
   void theGuideOfTheJavaClientRuns(@TempDir Path folder) throws Exception {
-    String statements =
-        Pattern.compile("(?s)```java\n(.*?)```")
-            .matcher(Files.readString(Path.of("docs/guides/java.md")))
-            .results()
-            .map(
-                block -> block.group(1).replaceAll("\"localhost:\\d+\"", "System.getenv(\"HTTP\")"))
-            .collect(Collectors.joining());
-    Path source =
-        Files.writeString(
-            folder.resolve("Guide.java"),
-            "import io.trefoil.client.*;\nvoid main() {\n" + statements + "}");
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String printed = run(java, "-cp", System.getProperty("java.class.path"), source.toString());
+    String printed = runJava(blocks("docs/guides/java.md", "java"), folder);
     assertTrue(printed.lines().anyMatch("1"::equals), printed);
+  }
+
+  @Test
+  void theRecipesForTransactionsPrintWhatTheirCommentsSay(@TempDir Path folder) throws Exception {
+    String recipes = blocks("docs/guides/transactions.md", "java");
+    String connect = "Trefoil store = Trefoil.connect(\"localhost:8080\");\n";
+    assertEquals(groups("// prints (.*\n)", recipes), runJava(connect + recipes, folder));
+  }
+
+  @Test
+  void theCommandsForTransactionsPrintWhatTheGuideShows(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("transfer.ndjson");
+    TestConsole console = new TestConsole();
+    for (String step :
+        blocks("docs/guides/transactions.md", "console").substring(2).split("\\$ ")) {
+      String command = step.substring(0, step.indexOf('\n'));
+      String shown = step.substring(command.length()).strip();
+      if (command.equals("cat transfer.ndjson")) {
+        Files.writeString(file, shown);
+      } else {
+        console.run(
+            Stream.of((command + " -e localhost:" + RestAssured.port).split(" "))
+                .skip(1)
+                .map(word -> word.replace("transfer.ndjson", file.toString()))
+                .toArray(String[]::new));
+        assertEquals(shown, (console.out() + console.err()).strip(), command);
+      }
+    }
   }
 
   @Test
@@ -131,6 +148,30 @@ class ExamplesTest {
     var refusal = assertThrows(WebApplicationException.class, () -> store.put(key, tag, "3"));
     assertEquals(412, refusal.getResponse().getStatus());
     assertEquals("2", store.get(key).readEntity(String.class));
+  }
+
+  /// All code of a page in one language.
+  private static String blocks(String page, String language) throws IOException {
+    return groups("(?s)```" + language + "\n(.*?)```", Files.readString(Path.of(page)));
+  }
+
+  private static String groups(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1))
+        .reduce(String::concat)
+        .orElseThrow();
+  }
+
+  private static String runJava(String statements, Path folder) throws Exception {
+    String body = statements.replaceAll("\"localhost:\\d+\"", "System.getenv(\"HTTP\")");
+    Path source =
+        Files.writeString(
+            folder.resolve("Guide.java"),
+            "import io.trefoil.client.*;\nvoid main() {\n" + body + "}");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    return run(java, "-cp", System.getProperty("java.class.path"), source.toString());
   }
 
   /// The program of docs/reference/http.md that begins like this.

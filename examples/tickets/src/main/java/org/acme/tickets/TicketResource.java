@@ -2,6 +2,7 @@ package org.acme.tickets;
 
 import io.quarkus.runtime.Startup;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.WriteOptions;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -27,17 +28,28 @@ public class TicketResource {
     return store.add("tickets", 1);
   }
 
-  /**
-   * A lock: a call changes two keys, so the desks take turns. A loudspeaker can use the fencing
-   * token to ignore a desk that froze and lost the lock.
-   */
+  /** A transaction: the display always shows the last ticket that any desk has called. */
   @POST
   @Path("desks/{desk}/calls")
   public long call(String desk) {
+    return store.transaction(
+        tx -> {
+          long ticket = tx.add("called", 1);
+          tx.put("display", "Ticket " + ticket + " to desk " + desk);
+          return ticket;
+        });
+  }
+
+  /**
+   * A lock: the lines of two announcements never mix. The writes are fenced, so an application that
+   * pauses and loses the lock cannot interrupt the next announcement.
+   */
+  @POST
+  @Path("announcements")
+  public void announce(String text) {
     try (var held = store.lock("loudspeaker").acquire()) {
-      long ticket = store.add("called", 1);
-      store.put("display", "Ticket " + ticket + " to desk " + desk);
-      return held.fencingToken();
+      var fenced = WriteOptions.defaults().fencedBy(held);
+      text.lines().forEach(line -> store.put("loudspeaker", line, fenced));
     }
   }
 

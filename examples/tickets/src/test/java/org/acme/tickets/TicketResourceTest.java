@@ -1,6 +1,7 @@
 package org.acme.tickets;
 
 import static io.restassured.RestAssured.get;
+import static io.restassured.RestAssured.given;
 import static io.restassured.RestAssured.post;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.is;
@@ -40,11 +41,21 @@ class TicketResourceTest {
     for (int number = 1; number <= 3; number++) {
       cluster.heal();
       cluster.node(number).kill();
-      post("/desks/A/calls").then().statusCode(200);
+      post("/desks/A/calls").then().body(is(Integer.toString(number)));
       await()
           .atMost(Duration.ofMinutes(5))
           .until(() -> get("/display").asString(), is("Ticket " + number + " to desk A"));
     }
+  }
+
+  @Test
+  void anAnnouncementEndsWithItsLastLine() {
+    given()
+        .body("Attention, please.\nDesk A is closed.")
+        .post("/announcements")
+        .then()
+        .statusCode(204);
+    assertEquals("Desk A is closed.", cluster.client().get("loudspeaker").orElseThrow().text());
   }
 
   @Test
