@@ -23,6 +23,9 @@ final class KeyQueues {
    */
   private static final int RESTS_PER_TIMEOUT = 10;
 
+  /** The longest backoff, as a multiple of the time that the failed attempt took. */
+  private static final int BACKOFF_ATTEMPTS = 32;
+
   /** The paces of the most recently used keys. Only the thread whose turn it is uses a pace. */
   private final Map<String, UpdatePace> paces = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -85,7 +88,16 @@ final class KeyQueues {
               "timeout", "the time was over while earlier updates of the key were under way");
         }
       }
-      rest();
+      long rest = held.stream().mapToLong(this::restLeft).max().orElse(0);
+      sleep(Math.min(rest, timeShare() / RESTS_PER_TIMEOUT));
+    }
+
+    /**
+     * Pauses for a random time after a conflict with another client. The pause does not grow with
+     * each conflict, because that would favour newcomers. It shrinks as the deadline comes closer.
+     */
+    void backOff(long attemptNanos) {
+      sleep((long) (Math.random() * Math.min(BACKOFF_ATTEMPTS * attemptNanos, timeShare() / 4)));
     }
 
     @Override
@@ -109,12 +121,15 @@ final class KeyQueues {
       }
     }
 
-    private void rest() {
-      int users = held.stream().mapToInt(key -> slots.get(key).users()).max().orElse(1);
-      long wanted = held.stream().mapToLong(this::restLeft).max().orElse(0);
+    /** This thread's part of the remaining time, if all who wait for its keys get the same. */
+    private long timeShare() {
+      return deadline.left().toNanos()
+          / held.stream().mapToInt(key -> slots.get(key).users()).max().orElse(1);
+    }
+
+    private void sleep(long nanos) {
       try {
-        TimeUnit.NANOSECONDS.sleep(
-            Math.min(wanted, deadline.left().toNanos() / RESTS_PER_TIMEOUT / users));
+        TimeUnit.NANOSECONDS.sleep(nanos);
       } catch (InterruptedException e) {
         throw store.interrupted();
       }

@@ -28,6 +28,8 @@ final class TransactionLoop {
   /** The number of failed attempts since {@link #begun}. */
   private int attempts;
 
+  private long attemptBegun;
+
   TransactionLoop(Trefoil store, WriteOptions options) {
     this.store = store;
     this.options = options;
@@ -38,6 +40,7 @@ final class TransactionLoop {
   <T> T run(Function<Transaction, T> function) {
     try (turn) {
       while (true) {
+        attemptBegun = System.nanoTime();
         var transaction = new Transaction(store, deadline);
         T result;
         try {
@@ -88,7 +91,9 @@ final class TransactionLoop {
             "contended",
             "others kept changing the keys that the transaction read, such as " + changed.get(0));
       }
-      takeTurn(changed);
+      if (takeTurn(changed) && attempts > 1) {
+        turn.backOff(System.nanoTime() - attemptBegun);
+      }
       return false;
     }
   }

@@ -79,11 +79,15 @@ public record RequestProblem(
     return status == 429 || status == 503 && name.equals("timeout");
   }
 
-  /** The detail, the replicas that did not answer, and the version of the key. */
+  /**
+   * The detail, the cause of a transaction's first failure, the replicas that did not answer, and
+   * the version of the key.
+   */
   public String message() {
     List<String> missing = new ArrayList<>();
     document.path("missing").forEach(node -> missing.add(node.asText()));
     return detail
+        + (document.has("failed") ? " " + document.at("/failed/0/detail").asText() : "")
         + (missing.isEmpty() ? "" : " Missing: " + String.join(" ", missing) + ".")
         + (document.has("version")
             ? " The key's ETag is " + document.get("version").asText() + "."
