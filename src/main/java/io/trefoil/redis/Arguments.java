@@ -64,6 +64,24 @@ public final class Arguments {
     return isNext;
   }
 
+  /// Takes one of two options, and says whether it is the second.
+  public boolean nextIsSecondOf(String first, String second) {
+    Bytes word = next();
+    if (!word.is(first) && !word.is(second)) {
+      throw CommandException.syntax();
+    }
+    return word.is(second);
+  }
+
+  /// Takes so many.
+  public List<Bytes> take(long count) {
+    if (count > remaining()) {
+      throw CommandException.syntax();
+    }
+    position += (int) count;
+    return words.subList(position - (int) count, position);
+  }
+
   /// Takes all that are left.
   public List<Bytes> rest() {
     List<Bytes> rest = words.subList(position, words.size());

@@ -14,13 +14,30 @@ public enum CommandGroup {
   TRANSACTION,
   SCRIPT;
 
-  /// A command of this group that never writes. See [CommandSpec] for the parameters.
+  /// A command on one key that never writes. Its function gets the arguments after the key.
   public CommandSpec reads(String name, int arity, BiFunction<Slot, Arguments, Reply> function) {
-    return new CommandSpec(name, arity, this, false, 0, function);
+    return reads(name, arity, KeyPositions.ONE, onFirstKey(function));
   }
 
-  /// A command of this group that may write.
+  /// A command on any keys that never writes. See [CommandSpec] for the parameters.
+  public CommandSpec reads(
+      String name, int arity, KeyPositions keys, BiFunction<Keyspace, Arguments, Reply> function) {
+    return new CommandSpec(name, arity, this, false, keys, function);
+  }
+
+  /// A command on one key that may write.
   public CommandSpec writes(String name, int arity, BiFunction<Slot, Arguments, Reply> function) {
-    return new CommandSpec(name, arity, this, true, 0, function);
+    return writes(name, arity, KeyPositions.ONE, onFirstKey(function));
+  }
+
+  /// A command on any keys that may write.
+  public CommandSpec writes(
+      String name, int arity, KeyPositions keys, BiFunction<Keyspace, Arguments, Reply> function) {
+    return new CommandSpec(name, arity, this, true, keys, function);
+  }
+
+  private static BiFunction<Keyspace, Arguments, Reply> onFirstKey(
+      BiFunction<Slot, Arguments, Reply> function) {
+    return (keys, arguments) -> function.apply(keys.slot(arguments.next()), arguments);
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Commands on one key, by name.
+/// Commands on keys, by name.
 public final class CommandTable {
   private final Map<String, CommandSpec> byName = new LinkedHashMap<>();
 

@@ -9,15 +9,6 @@ import java.util.function.Function;
 /// One key while commands run on it. A collection is decoded when first used, and encoded at the
 /// end. Errors are [CommandException]s, and change nothing.
 public final class Slot {
-  /// What stays the same while the commands run.
-  ///
-  /// @param key as the client named it
-  /// @param protocol 2 or 3
-  /// @param seed of all random choices
-  /// @param commands those that a script can call
-  public record Context(
-      Bytes key, int protocol, long seed, int maxValueBytes, CommandTable commands) {}
-
   /// What the key holds at one moment.
   ///
   /// @param expiresAtMillis milliseconds since 1970; 0 for never
@@ -27,10 +18,7 @@ public final class Slot {
   /// To decode or to encode a collection.
   private static final long WORK_PER_BYTE = 10;
 
-  private final Context context;
-  private final long nowMillis;
-  private final SplittableRandom random;
-  private final WorkBudget budget;
+  private final Keyspace keys;
 
   /// Empty if the key has no value, or if only `decoded` has the newest.
   private Optional<Value> encoded;
@@ -39,49 +27,28 @@ public final class Slot {
   private long expiresAtMillis;
   private boolean wasWritten;
 
-  /// A key with this record, at this time of the cluster in milliseconds since 1970.
-  ///
-  /// @param budget pays for the work of all commands on this slot
-  public Slot(Context context, Optional<Record> record, long nowMillis, WorkBudget budget) {
-    Optional<Record> visible = record.filter(found -> found.visibleAt(nowMillis));
-    this.context = context;
-    this.budget = budget;
-    this.nowMillis = nowMillis;
-    this.random = new SplittableRandom(context.seed());
-    this.encoded = visible.flatMap(Record::value);
-    this.expiresAtMillis = visible.map(Record::expiresAtMillis).orElse(0L);
-  }
-
-  /// What stays the same.
-  public Context context() {
-    return context;
-  }
-
-  /// The key as the client named it.
-  public Bytes key() {
-    return context.key();
+  /// @param record empty if the key has no value
+  Slot(Keyspace keys, Optional<Record> record) {
+    this.keys = keys;
+    this.encoded = record.flatMap(Record::value);
+    this.expiresAtMillis = record.map(Record::expiresAtMillis).orElse(0L);
   }
 
   /// Milliseconds since 1970. Time stands still while commands run.
   public long nowMillis() {
-    return nowMillis;
+    return keys.nowMillis();
   }
 
   /// The same numbers whenever these commands run again.
   public SplittableRandom random() {
-    return random;
+    return keys.random();
   }
 
-  /// The budget of the program that runs on this slot.
-  public WorkBudget budget() {
-    return budget;
-  }
-
-  /// Charges work, in estimated nanoseconds, to the [#budget].
+  /// Charges work, in estimated nanoseconds, to the program's budget.
   ///
   /// @throws CommandException if the budget is exceeded; the slot must be discarded then
   public void charge(long work) {
-    budget.charge(work);
+    keys.budget().charge(work);
   }
 
   /// Whether the key has a value.
@@ -138,9 +105,13 @@ public final class Slot {
   }
 
   private void requireRoom(String what, long bytes) {
-    if (bytes > context.maxValueBytes()) {
+    if (bytes > keys.context().maxValueBytes()) {
       throw new CommandException(
-          "ERR " + what + " exceeds maximum allowed size of " + context.maxValueBytes() + " bytes");
+          "ERR "
+              + what
+              + " exceeds maximum allowed size of "
+              + keys.context().maxValueBytes()
+              + " bytes");
     }
   }
 
@@ -177,7 +148,7 @@ public final class Slot {
 
   /// Lets the value end at this time. A time that has come deletes it.
   public void expireAt(long millis) {
-    if (millis <= nowMillis) {
+    if (millis <= nowMillis()) {
       delete();
     } else if (exists()) {
       expiresAtMillis = millis;
@@ -197,9 +168,27 @@ public final class Slot {
   public State state() {
     if (encoded.isEmpty()) {
       encoded = decoded.map(changed -> new Value(changed.encode(), changed.type().contentType()));
-      budget.add(codingWork());
+      keys.budget().add(codingWork());
     }
     return new State(encoded, expiresAtMillis, wasWritten);
+  }
+
+  /// Takes the value and the expiry of another key, which must have a value.
+  public void copyFrom(Slot source) {
+    State state = source.state();
+    restore(new State(state.value(), state.expiresAtMillis(), true));
+  }
+
+  /// Deletes the value, and lets `fill` write a new one. If that fails, the old value stays.
+  public void replace(Runnable fill) {
+    State before = state();
+    delete();
+    try {
+      fill.run();
+    } catch (CommandException failed) {
+      restore(before);
+      throw failed;
+    }
   }
 
   /// Undoes all that happened since that state.

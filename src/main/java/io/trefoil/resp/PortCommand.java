@@ -17,7 +17,7 @@ public record PortCommand(String name, int arity, CommandGroup group, Body body)
   /// How a command is carried out.
   public sealed interface Body {}
 
-  /// By commands on one key each, which can share a write with others. The plan may be made before
+  /// As a command of a program, which can share a write with others. The plan may be made before
   /// earlier commands have ended.
   public record Planned(BiFunction<Session, List<Bytes>, Uni<CommandPlan>> function)
       implements Body {}
@@ -28,8 +28,7 @@ public record PortCommand(String name, int arity, CommandGroup group, Body body)
 
   /// What a command that runs alone does after MULTI.
   public enum InMulti {
-    /// It is queued, and cannot be atomic with the others.
-    SEVERAL_KEYS,
+
     /// It is queued, and runs after the transaction's write.
     NO_KEYS,
     /// It runs at once.
@@ -38,13 +37,14 @@ public record PortCommand(String name, int arity, CommandGroup group, Body body)
     REFUSED
   }
 
-  /// A command that runs [Alone], and may use any keys.
+  /// A command that runs [Alone], and may use any keys. It cannot be atomic, so it is refused after
+  /// MULTI.
   public static PortCommand of(
       String name,
       int arity,
       CommandGroup group,
       BiFunction<Session, List<Bytes>, Uni<Reply>> function) {
-    return new PortCommand(name, arity, group, new Alone(function, InMulti.SEVERAL_KEYS));
+    return new PortCommand(name, arity, group, new Alone(function, InMulti.REFUSED));
   }
 
   /// A command that this node answers at once, without any key.

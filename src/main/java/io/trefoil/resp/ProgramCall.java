@@ -2,6 +2,7 @@ package io.trefoil.resp;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
@@ -10,144 +11,217 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
+import io.trefoil.redis.KeyName;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Reply;
+import io.trefoil.redis.WorkBudget;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramAnswer;
+import io.trefoil.redis.program.ProgramCodec;
+import io.trefoil.redis.program.ProgramTransaction;
+import io.trefoil.redis.program.WatchedState;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 
-/// Commands on one key as one operation: a read if all of them only read, a blind write for a lone
-/// plain SET, and otherwise a call at the key's proposer. Scripts always run there, because it
-/// shares its time between them and other work.
+/// Runs commands atomically, as the cheapest operation that can do that:
+/// - On one key, it is a read if all commands only read, and a blind write for a lone plain SET.
+/// - Otherwise, on one key, it is a call at the key's proposer. If the commands turn out to need
+///   another key, they have had no effect, and run again with it.
+/// - On several keys, it is a transaction.
 public final class ProgramCall {
-
   /// So many bytes of replies are made from one read of a pipeline, roughly.
   private static final int READ_BYTES = 256 << 10;
 
   /// The most work of a read on the event loop, beside two copies of its value.
   private static final long QUICK_WORK = 500_000;
 
-  private static final List<Reply> WRITTEN = List.of(new Reply.Encoded(Bytes.of("+OK\r\n")));
+  private static final ProgramAnswer WRITTEN =
+      new ProgramAnswer.Replies(List.of(new Reply.Encoded(Bytes.of("+OK\r\n"))), List.of());
 
   private final Session session;
-  private final List<AllowedCommand> commands;
   private final List<List<Bytes>> words;
+  private final Map<Key, WatchedState> watched;
+  private final SequencedMap<Key, Bytes> keys = new LinkedHashMap<>(2);
   private final int valueBytes;
   private boolean writes;
   private boolean hasScript;
+  private boolean mayLeaveSome;
 
-  /// A call of at least one command. All have the same key.
-  public ProgramCall(Session session, List<AllowedCommand> commands) {
+  ProgramCall(Session session, List<AllowedCommand> commands, Map<Key, WatchedState> watched) {
     this.session = session;
-    this.commands = commands;
+    this.watched = watched;
     this.words = new ArrayList<>(commands.size());
     this.valueBytes = session.settings().limits().valueBytes();
     for (AllowedCommand each : commands) {
-      words.add(each.command().words());
-      writes |= each.writes();
+      words.add(each.words());
+      keys.putAll(each.keys());
+      writes |= each.spec().writes();
       hasScript |= each.isScript();
     }
   }
 
-  /// Runs all commands, and gives a reply for each; none if the condition does not hold.
-  Uni<List<Reply>> whole(Condition condition) {
-    return run(condition, false);
+  /// Runs one command, or neighbours in a pipeline that have the same key, and sends what they
+  /// publish. If they only read a large value, only the first ones get replies.
+  public static Uni<List<Reply.Encoded>> neighbours(
+      Session session, List<AllowedCommand> commands) {
+    var call = new ProgramCall(session, commands, Map.of());
+    call.mayLeaveSome = true;
+    return call.run()
+        .map(Optional::orElseThrow)
+        .chain(
+            answer ->
+                answer.publications().isEmpty()
+                    ? Uni.createFrom().item(answer.replies())
+                    : session.publish(answer.publications()).replaceWith(answer.replies()));
   }
 
-  /// Runs neighbours in a pipeline. If they only read a large value, only the first ones get
-  /// replies.
-  public Uni<List<Reply>> neighbours() {
-    return run(new Condition.Always(), true);
-  }
-
-  private Uni<List<Reply>> run(Condition condition, boolean mayLeaveSome) {
-    Key key = commands.getFirst().key();
-    if (!writes && !hasScript) {
-      return execute(
-          new Operation.Get(key, Consistency.LINEARIZABLE),
-          outcome -> read((Outcome.Found) outcome, condition, mayLeaveSome));
-    }
-    if (isPlainSet()) {
-      Value value = Value.of(words.getFirst().getLast().array());
-      return execute(new Operation.Put(key, value, condition), _ -> Uni.createFrom().item(WRITTEN));
-    }
+  /// Runs the commands. The result is empty if a watched key has changed.
+  Uni<Optional<ProgramAnswer.Replies>> run() {
     if (hasScript) {
       session.caller().require(Need.of(Role.SCRIPTER));
+      // EVALSHA has become much longer than what its client sent, and has memory for.
+      if (words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum()
+          > Operation.Call.MAX_BYTES) {
+        throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
+      }
     }
-    // EVALSHA has become much longer than what its client sent, and has memory for.
-    if (hasScript
-        && words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum()
-            > Operation.Call.MAX_BYTES) {
-      throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
+    if (keys.size() > 1 || !keys.keySet().containsAll(watched.keySet())) {
+      return transact();
     }
-    Program program = program(words.size());
-    return execute(
-        new Operation.Call(key, program.encode(), condition),
-        outcome -> Uni.createFrom().item(checked(program.unpack(replyOf(outcome).bytes()))));
+    if (keys.isEmpty()) {
+      return words.isEmpty()
+          ? answered(new ProgramAnswer.Replies(List.of(), List.of()))
+          : withoutKey();
+    }
+    WatchedState seen = watched.get(keys.firstEntry().getKey());
+    if (seen == null) {
+      return onOneKey(new Condition.Always());
+    }
+    return seen.hasValue()
+        ? onOneKey(new Condition.VersionIn(List.of(seen.version())))
+        : transact();
+  }
+
+  private Uni<Optional<ProgramAnswer.Replies>> transact() {
+    var transaction =
+        new ProgramTransaction(
+            program(words.size()), keys.keySet(), watched, new CallerKeys(session.caller()));
+    return session
+        .keys()
+        .transactCommands(session.caller(), session.request(transaction), words.size())
+        .chain(this::ended);
+  }
+
+  /// Runs a script that names no key as a call on a hidden key, which is never written. That way
+  /// the script gets the cluster's time, and the same limits and slow lane as any other call. Calls
+  /// on one key wait for each other, so each client has its own hidden key.
+  private Uni<Optional<ProgramAnswer.Replies>> withoutKey() {
+    var call =
+        new Operation.Call(
+            HiddenKeys.of("scripts/none/" + session.client().hashCode()),
+            ProgramCodec.encode(program(words.size()), Optional.empty()),
+            new Condition.Always());
+    return session
+        .keys()
+        .executeHidden(session.caller(), session.request(call))
+        .chain(outcome -> ended(OutcomeProblems.definite(outcome, false)));
+  }
+
+  private Uni<Optional<ProgramAnswer.Replies>> onOneKey(Condition condition) {
+    Key key = keys.firstEntry().getKey();
+    if (!writes && !hasScript) {
+      return execute(new Operation.Get(key, Consistency.LINEARIZABLE))
+          .chain(
+              outcome -> read((Outcome.Found) OutcomeProblems.definite(outcome, false), condition));
+    }
+    Operation change =
+        isPlainSet()
+            ? new Operation.Put(key, Value.of(words.getFirst().getLast().array()), condition)
+            : new Operation.Call(
+                key, ProgramCodec.encode(program(words.size()), name()), condition);
+    return execute(change).chain(this::ended);
   }
 
   private boolean isPlainSet() {
+    List<Bytes> first = words.getFirst();
     return words.size() == 1
-        && commands.getFirst().spec().name().equals("SET")
-        && words.getFirst().size() == 3
-        && words.getFirst().getLast().length() <= valueBytes;
+        && first.size() == 3
+        && first.getFirst().is("SET")
+        && first.getLast().length() <= valueBytes;
   }
 
-  private Uni<List<Reply>> execute(
-      Operation operation, Function<Outcome, Uni<List<Reply>>> replies) {
+  private Uni<Outcome> execute(Operation operation) {
     return session
         .keys()
-        .executeCommands(session.caller(), session.request(operation), words.size(), writes)
-        .chain(
-            outcome ->
-                outcome instanceof Outcome.Refused
-                    ? Uni.createFrom().item(List.<Reply>of())
-                    : replies.apply(OutcomeProblems.definite(outcome, writes)));
+        .executeCommands(session.caller(), session.request(operation), words.size(), writes);
   }
 
-  private Uni<List<Reply>> read(Outcome.Found found, Condition condition, boolean mayLeaveSome) {
+  private Uni<Optional<ProgramAnswer.Replies>> read(Outcome.Found found, Condition condition) {
     if (!condition.holdsFor(found.record(), found.wallMillis())) {
-      return Uni.createFrom().item(List.of());
+      return Uni.createFrom().item(Optional.empty());
     }
-    int count =
-        mayLeaveSome
-            ? Math.clamp(READ_BYTES / (found.foundBytes() + 1), 1, words.size())
-            : words.size();
-    Program program = program(count);
+    Program program =
+        program(
+            mayLeaveSome
+                ? Math.clamp(READ_BYTES / (found.foundBytes() + 1), 1, words.size())
+                : words.size());
+    LongFunction<Program.Result> run =
+        maxWork -> program.runOn(name(), found.record(), found.wallMillis(), maxWork);
     long quick = QUICK_WORK + 2L * found.foundBytes();
-    Program.Result tried = program.run(found.record(), found.wallMillis(), quick);
+    Program.Result tried = run.apply(quick);
     return tried.work() <= quick
-        ? Uni.createFrom().item(checked(tried.replies()))
-        : session.compute(
-            found.foundBytes(),
-            () -> checked(program.run(found.record(), found.wallMillis()).replies()));
+        ? answered(tried.answer())
+        : session
+            .compute(found.foundBytes(), () -> run.apply(WorkBudget.MAX_WORK).answer())
+            .chain(this::answered);
+  }
+
+  private Uni<Optional<ProgramAnswer.Replies>> ended(Outcome outcome) {
+    return switch (OutcomeProblems.definite(outcome, writes)) {
+      case Outcome.Unchanged(Value reply) -> answered(ProgramCodec.answer(reply));
+      case Outcome.Done done -> answered(done.reply().map(ProgramCodec::answer).orElse(WRITTEN));
+      case Outcome.Refused _ -> Uni.createFrom().item(Optional.empty());
+      case Outcome other -> throw new IllegalStateException("A program ended as " + other);
+    };
+  }
+
+  private Uni<Optional<ProgramAnswer.Replies>> answered(ProgramAnswer answer) {
+    return switch (answer) {
+      case ProgramAnswer.Replies replies -> Uni.createFrom().item(Optional.of(replies));
+      case ProgramAnswer.Failed(String error) -> throw new CommandException(error);
+      case ProgramAnswer.NeedsKey(KeyName missing) -> {
+        // With other keys, the transaction finds this one again, or whichever the commands need by
+        // then.
+        if (keys.isEmpty()) {
+          keys.put(new CallerKeys(session.caller()).locate(missing, false), missing.name());
+        }
+        yield transact();
+      }
+    };
+  }
+
+  private Optional<Bytes> name() {
+    return Optional.of(keys.firstEntry().getValue());
   }
 
   private Program program(int count) {
+    List<Bytes> channels = hasScript ? new CallerKeys(session.caller()).channels() : List.of();
     return new Program(
-        commands.getFirst().command().key(),
         words.subList(0, count),
-        session.protocol(),
-        ThreadLocalRandom.current().nextLong(),
-        valueBytes);
-  }
-
-  private static Value replyOf(Outcome outcome) {
-    return outcome instanceof Outcome.Unchanged(Value reply)
-        ? reply
-        : ((Outcome.Done) outcome).reply().orElseThrow();
-  }
-
-  /// A program that fails as a whole has written nothing.
-  private static List<Reply> checked(List<Reply.Encoded> replies) {
-    if (replies.getFirst() == Program.REPLIES_TOO_LARGE) {
-      throw new CommandException(replies.getFirst().line());
-    }
-    return Collections.unmodifiableList(replies);
+        new Keyspace.Context(
+            session.database(),
+            session.protocol(),
+            ThreadLocalRandom.current().nextLong(),
+            valueBytes,
+            channels));
   }
 }

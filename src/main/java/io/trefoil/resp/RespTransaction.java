@@ -3,21 +3,25 @@ package io.trefoil.resp;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.Reply;
+import io.trefoil.redis.program.WatchedState;
 import io.trefoil.service.Budget;
+import io.trefoil.service.problem.OutcomeProblems;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /// What a client watches, and what it has queued since MULTI. Both count in the budget for
@@ -37,10 +41,13 @@ public final class RespTransaction {
   private final Session session;
   private final Budget.Hold memory;
   private final Future<?> timer;
-  private Map<Key, Condition> watched = new HashMap<>();
+  private Map<Key, WatchedState> watched = new HashMap<>();
   private List<Queued> queued = new ArrayList<>();
   private long bytes;
   private boolean isQueueing;
+
+  /// When the first absent key was [pinned][WatchedState.Pin], by `System.nanoTime`.
+  private OptionalLong pinnedNanos = OptionalLong.empty();
 
   /// Why EXEC will be refused; null if it will not.
   private String aborted;
@@ -129,7 +136,7 @@ public final class RespTransaction {
         .iterable(words.subList(1, words.size()))
         .map(session::stored)
         .onItem()
-        .call(key -> state(session, key).invoke(now -> remember(key, now)))
+        .call(key -> state(key).invoke(now -> remember(key, now)))
         .onItem()
         .ignoreAsUni()
         .onFailure()
@@ -137,22 +144,47 @@ public final class RespTransaction {
         .replaceWith(Reply.OK);
   }
 
-  private void remember(Key key, Condition state) {
+  private void remember(Key key, WatchedState state) {
     if (aborted == null && watched.putIfAbsent(key, state) == null) {
       take(WATCH_BYTES);
     }
   }
 
-  /// Reads a key, and gives the condition that holds until it changes.
-  static Uni<Condition> state(Session session, Key key) {
+  private Uni<WatchedState> state(Key key) {
     return session
         .execute(new Operation.Get(key, Consistency.LINEARIZABLE))
-        .map(
+        .chain(
             outcome ->
                 ((Outcome.Found) outcome)
                     .record()
-                    .<Condition>map(record -> new Condition.VersionIn(List.of(record.version())))
-                    .orElseGet(Condition.Absent::new));
+                    .map(record -> Uni.createFrom().item(new WatchedState(record.version(), true)))
+                    .orElseGet(() -> pin(key)));
+  }
+
+  private Uni<WatchedState> pin(Key key) {
+    if (pinnedNanos.isEmpty()) {
+      pinnedNanos = OptionalLong.of(System.nanoTime());
+    }
+    var request =
+        new Request(
+            new WatchedState.Pin(key),
+            Request.Ack.QUORUM,
+            ThreadLocalRandom.current().nextLong() | 1,
+            session.settings().resp().timeout().toMillis());
+    return session
+        .keys()
+        .transactCommands(session.caller(), request, 1)
+        .map(
+            outcome ->
+                WatchedState.Pin.stateIn(
+                    ((Outcome.Unchanged) OutcomeProblems.definite(outcome, false)).reply()));
+  }
+
+  /// Whether a pin may end before the transaction does. A change of its key could then be missed.
+  private boolean hasOldPin() {
+    return pinnedNanos.isPresent()
+        && System.nanoTime() - pinnedNanos.getAsLong()
+            > session.settings().idempotencyTime().toNanos();
   }
 
   private Uni<Reply> exec() {
@@ -161,7 +193,11 @@ public final class RespTransaction {
       end();
       throw new CommandException("EXECABORT Transaction discarded because " + aborted + ".");
     }
-    return new TransactionRun(session, watched).run(queued).onTermination().invoke(this::end);
+    Uni<Reply> run =
+        hasOldPin()
+            ? Uni.createFrom().item(Reply.NULL_ARRAY)
+            : new TransactionRun(session).run(queued, watched);
+    return run.onTermination().invoke(this::end);
   }
 
   private void abort(String because) {

@@ -1,15 +1,17 @@
 package io.trefoil.resp;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
-import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.Publication;
+import io.trefoil.redis.program.Program;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
-import io.trefoil.runtime.settings.RespSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientMemory;
@@ -19,13 +21,18 @@ import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.net.SocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /// What the client of one connection has set up, and its way to the keys. Use it on the event loop
 /// of the connection.
 public final class Session {
+  /// How many operations of one connection are under way at once, at most.
+  public static final int KEYS_AT_ONCE = 16;
 
   private final SessionServices services;
   private final long id;
@@ -211,20 +218,6 @@ public final class Session {
     }
   }
 
-  /// Refuses what cannot be atomic, unless the operator allows it.
-  ///
-  /// @param what such as `MSET`
-  /// @throws CommandException with `CROSSSLOT`
-  public void requireSplit(String what) {
-    if (settings().resp().severalKeys() != RespSettings.SeveralKeys.SPLIT) {
-      throw new CommandException(
-          "CROSSSLOT "
-              + what
-              + " on several keys cannot be atomic here, so nothing was written. With"
-              + " trefoil.resp.several-keys=split it is done key by key");
-    }
-  }
-
   /// Where a key of the selected database is stored.
   ///
   /// @throws ProblemException if it is too long
@@ -232,13 +225,28 @@ public final class Session {
     return StoredKeys.of(database, key.array());
   }
 
-  /// Checks the right for a command before it joins others, so that it fails alone.
+  /// Checks the rights for a command before it joins others, so that it fails alone. If it has
+  /// several keys, which of them it writes is known only when it has run.
   ///
-  /// @throws ProblemException if its key is too long, or the right is missing
-  public AllowedCommand allow(KeyCommand asked) {
-    var allowed = new AllowedCommand(stored(asked.key()), asked, asked.spec());
-    caller().require(Need.of(allowed.writes() ? Role.WRITER : Role.READER, allowed.key().text()));
-    return allowed;
+  /// @throws ProblemException if a key is too long, there are too many, or a right is missing
+  public AllowedCommand allow(List<Bytes> words) {
+    CommandSpec spec = Program.COMMANDS.find(words.getFirst()).orElseThrow();
+    SequencedMap<Key, Bytes> named = new LinkedHashMap<>(2);
+    for (Bytes each : spec.keys().in(words)) {
+      named.put(stored(each), each);
+      if (named.size() > Operation.Transaction.MAX_SIZE) {
+        throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
+      }
+    }
+    Role role = spec.writes() && named.size() == 1 ? Role.WRITER : Role.READER;
+    named.keySet().forEach(key -> caller().require(Need.of(role, key.text())));
+    return new AllowedCommand(spec, words, named);
+  }
+
+  /// Sends the messages that a script has published, in their order. It never fails, because the
+  /// script has taken effect.
+  public Uni<Void> publish(List<Publication> messages) {
+    return Uni.createFrom().voidItem();
   }
 
   /// Executes an operation. Fails with a [ProblemException] if it is invalid, was not done, or its

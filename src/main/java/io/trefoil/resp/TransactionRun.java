@@ -3,139 +3,111 @@ package io.trefoil.resp;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.operation.Condition;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.Reply;
-import io.trefoil.runtime.settings.RespSettings;
+import io.trefoil.redis.ReplyEncoder;
+import io.trefoil.redis.program.ProgramAnswer;
+import io.trefoil.redis.program.WatchedState;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
-/// One EXEC. All commands are planned first, so a transaction that is refused has written nothing.
-/// On one key it is one operation, and WATCH is its condition.
+/// One EXEC. All commands on keys are one program, which takes effect atomically. Then the other
+/// commands run and the scripts' messages are sent, in the order of the transaction.
 final class TransactionRun {
-
-  /// A command that runs alone.
-  ///
-  /// @param after how many parts come before it
-  private record Lone(int after, Supplier<Uni<?>> run) {}
-
   private final Session session;
-  private final Map<Key, Condition> watched;
-  private final PlanRun run;
-  private final List<Supplier<Reply>> replies = new ArrayList<>();
-  private final List<Lone> onSeveralKeys = new ArrayList<>();
-  private final List<Lone> withoutKeys = new ArrayList<>();
-  private int partsBegun;
+  private final Budget.Hold memory;
+  private final List<AllowedCommand> program = new ArrayList<>();
 
-  TransactionRun(Session session, Map<Key, Condition> watched) {
+  /// For each queued command, what gives its reply after the program has run.
+  private final List<Function<ProgramAnswer.Replies, Uni<Reply>>> endings = new ArrayList<>();
+
+  private long keptBytes;
+
+  TransactionRun(Session session) {
     this.session = session;
-    this.watched = watched;
-    this.run = new PlanRun(session);
+    this.memory = session.memory().answers().open(session.client());
   }
 
-  Uni<Reply> run(List<RespTransaction.Queued> queued) {
-    return run.ending(
-        inOrder(queued, this::plan)
-            .chain(this::useKeys)
-            .chain(
-                isDone ->
-                    isDone
-                        ? inOrder(withoutKeys, lone -> lone.run.get()).map(_ -> reply())
-                        : Uni.createFrom().item(Reply.NULL_ARRAY)));
+  Uni<Reply> run(List<RespTransaction.Queued> queued, Map<Key, WatchedState> watched) {
+    return Multi.createFrom()
+        .iterable(queued)
+        .onItem()
+        .call(this::plan)
+        .onItem()
+        .ignoreAsUni()
+        .chain(() -> new ProgramCall(session, program, watched).run())
+        .chain(
+            answer ->
+                answer.map(this::replies).orElseGet(() -> Uni.createFrom().item(Reply.NULL_ARRAY)))
+        .onTermination()
+        .invoke(memory::close);
   }
 
-  private Reply reply() {
-    return new Reply.Array(replies.stream().map(Supplier::get).toList());
-  }
-
+  /// As in Redis, a command's own error leaves the others in effect.
   private Uni<?> plan(RespTransaction.Queued next) {
     return switch (next.command().body()) {
       case PortCommand.Planned(var function) ->
           Uni.createFrom()
               .deferred(() -> function.apply(session, next.words()))
-              .onFailure(TransactionRun::failsAlone)
-              .recoverWithItem(error -> CommandPlan.of(ErrorReplies.of(error)))
-              .invoke(plan -> replies.add(run.add(counted(plan))));
-      case PortCommand.Alone alone -> {
-        int place = replies.size();
-        replies.add(null);
-        (alone.inMulti() == PortCommand.InMulti.NO_KEYS ? withoutKeys : onSeveralKeys)
-            .add(new Lone(run.size(), () -> runAlone(alone, next.words(), place)));
+              .onFailure(CommandException.class)
+              .recoverWithItem(error -> new CommandPlan.Answered(ErrorReplies.of(error)))
+              .invoke(this::add);
+      case PortCommand.Alone(var function, _) -> {
+        endings.add(_ -> function.apply(session, next.words()).map(this::keep));
         yield Uni.createFrom().voidItem();
       }
     };
   }
 
-  /// A plan without parts has its reply already. That of a script can be large.
-  private CommandPlan counted(CommandPlan plan) {
-    return plan.parts().isEmpty()
-        ? CommandPlan.of(run.keep(plan.combine().apply(List.of())))
-        : plan;
-  }
-
-  /// As in Redis, a command's own error leaves the others in effect.
-  private static boolean failsAlone(Throwable failure) {
-    return failure instanceof CommandException && !failure.getMessage().startsWith("CROSSSLOT");
-  }
-
-  private Uni<?> runAlone(PortCommand.Alone command, List<Bytes> words, int place) {
-    return Uni.createFrom()
-        .deferred(() -> command.function().apply(session, words))
-        .onFailure(TransactionRun::failsAlone)
-        .recoverWithItem(ErrorReplies::of)
-        .invoke(
-            reply -> {
-              if (command.inMulti() == PortCommand.InMulti.SEVERAL_KEYS) {
-                run.noteWrite();
-              }
-              Reply kept = run.keep(reply);
-              replies.set(place, () -> kept);
-            });
-  }
-
-  /// False if a watched key has changed.
-  private Uni<Boolean> useKeys() {
-    Set<Key> keys = run.keys();
-    boolean hasSeveral = keys.size() > 1 || !onSeveralKeys.isEmpty();
-    if (keys.isEmpty() && !hasSeveral) {
-      return areUnchanged();
+  private void add(CommandPlan plan) {
+    switch (plan) {
+      case CommandPlan.Answered(Reply reply) -> {
+        Reply kept = keep(reply);
+        endings.add(_ -> Uni.createFrom().item(kept));
+      }
+      case CommandPlan.Run(var words) -> {
+        int index = program.size();
+        program.add(session.allow(words));
+        endings.add(
+            answer ->
+                session
+                    .publish(
+                        answer.publications().stream()
+                            .filter(each -> each.command() == index)
+                            .toList())
+                    .replaceWith(answer.replies().get(index)));
+      }
     }
-    if (!watched.isEmpty() && (hasSeveral || !keys.equals(watched.keySet()))) {
-      throw new CommandException(
-          "CROSSSLOT WATCH and its transaction must name the same one key, because several keys"
-              + " cannot be atomic here. Nothing was written");
+  }
+
+  /// The program has taken effect, so a failure from here on is only the reply of one command.
+  private Uni<Reply> replies(ProgramAnswer.Replies answer) {
+    return Multi.createFrom()
+        .iterable(endings)
+        .onItem()
+        .transformToUniAndConcatenate(
+            ending ->
+                Uni.createFrom()
+                    .<Reply>deferred(() -> ending.apply(answer))
+                    .onFailure()
+                    .recoverWithItem(ErrorReplies::of))
+        .collect()
+        .asList()
+        .map(Reply.Array::new);
+  }
+
+  /// Counts a reply until the run ends, and throws if there is no memory for it.
+  private Reply keep(Reply reply) {
+    byte[] encoded = ReplyEncoder.encode(reply, session.protocol());
+    keptBytes += encoded.length;
+    if (keptBytes > ClientMemory.SMALL_BYTES) {
+      memory.grow(encoded.length);
     }
-    if (hasSeveral) {
-      session.requireSplit("A transaction");
-    }
-    return inOrder(onSeveralKeys, lone -> partsUpTo(lone.after).call(lone.run))
-        .chain(() -> partsUpTo(run.size()))
-        .map(_ -> !run.isRefused());
-  }
-
-  private Uni<Boolean> areUnchanged() {
-    Map<Key, Condition> now = new HashMap<>();
-    return inOrder(
-            watched.keySet(),
-            key -> RespTransaction.state(session, key).invoke(state -> now.put(key, state)))
-        .map(_ -> now.equals(watched));
-  }
-
-  private Uni<Void> partsUpTo(int end) {
-    int from = partsBegun;
-    partsBegun = end;
-    Condition condition = watched.values().stream().findAny().orElseGet(Condition.Always::new);
-    boolean overlap = session.settings().resp().order() == RespSettings.Order.PER_KEY;
-    return run.parts(from, end, condition, overlap ? PlanRun.MAX_KEYS : 1);
-  }
-
-  private static <T> Uni<Void> inOrder(Iterable<T> items, Function<T, Uni<?>> step) {
-    return Multi.createFrom().iterable(items).onItem().call(step).onItem().ignoreAsUni();
+    return new Reply.Encoded(Bytes.of(encoded));
   }
 }

@@ -173,6 +173,15 @@ public class KeyService {
     return admit(caller, request, commands, true);
   }
 
+  /// Executes a transaction of Redis commands, as [#executeCommands] does. The caller needs the
+  /// role `reader` for its keys. The transaction itself must check the rights for its writes, and
+  /// for the keys that it finds while it runs.
+  public Uni<Outcome> transactCommands(Caller caller, Request request, int commands) {
+    var transaction = (Operation.Transaction) request.operation();
+    transaction.keys().forEach(key -> caller.require(Need.of(Role.READER, visible(key))));
+    return admit(caller, request, Math.max(commands, transaction.size()), true);
+  }
+
   /// The maximum number of commands to combine in one operation. With more, the rate limit would
   /// delay or refuse the client's next request.
   public int burst() {

@@ -50,7 +50,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// A fake node that keeps its data in one map, under a lock. It is linearizable by construction, so
@@ -70,6 +72,7 @@ public class FakeFacade extends NodeFacade {
   public static final NodeId PEER = new NodeId(0xb);
 
   private final Map<Key, Record> records = new HashMap<>();
+  private final Map<Key, Version> deletions = new HashMap<>();
   private final Queue<Outcome> script = new ArrayDeque<>();
   private final List<Request> requests = new ArrayList<>();
   private long draws;
@@ -93,6 +96,7 @@ public class FakeFacade extends NodeFacade {
   /// Resets the node.
   public synchronized void reset() {
     records.clear();
+    deletions.clear();
     script.clear();
     requests.clear();
     cluster = Optional.empty();
@@ -377,7 +381,8 @@ public class FakeFacade extends NodeFacade {
   private Outcome apply(Request request) {
     Optional<Record> current = Optional.ofNullable(records.get(request.operation().key()));
     return switch (request.operation()) {
-      case Operation.Transaction transaction -> apply(transaction);
+      case Operation.Transaction transaction ->
+          apply(transaction, new TreeSet<>(transaction.keys()));
       case Get _ -> new Found(current, MILLIS);
       case Operation.Call call when call.condition().holdsFor(current, MILLIS) ->
           store(
@@ -396,21 +401,22 @@ public class FakeFacade extends NodeFacade {
     };
   }
 
-  private Outcome apply(Operation.Transaction transaction) {
+  private Outcome apply(Operation.Transaction transaction, Set<Key> keys) {
     var lock =
         new KeyLock(new TransactionId(MILLIS, ID, draws), draw(), Optional.empty(), List.of());
     Map<Key, Record> locked = new HashMap<>();
-    transaction
-        .keys()
-        .forEach(
-            key ->
-                locked.put(
-                    key,
-                    records
-                        .getOrDefault(key, Record.tombstone(Version.NONE))
-                        .withLock(Optional.of(lock))));
-    var workspace = new Workspace(locked, MILLIS);
+    keys.forEach(
+        key ->
+            locked.put(
+                key,
+                records
+                    .getOrDefault(key, Record.tombstone(deletions.getOrDefault(key, Version.NONE)))
+                    .withLock(Optional.of(lock))));
+    var workspace = new Workspace(locked, MILLIS, Long.MAX_VALUE);
     ChangeResult result = transaction.run(workspace);
+    if (keys.addAll(workspace.missing())) {
+      return apply(transaction, keys);
+    }
     if (result.isSuccess()) {
       workspace
           .written()
@@ -427,7 +433,8 @@ public class FakeFacade extends NodeFacade {
       case Operation.Update.To(var value, long expiresAtMillis, var reply) -> {
         if (value.isEmpty()) {
           records.remove(key);
-          yield new Done(draw(), 3, reply);
+          deletions.put(key, draw());
+          yield new Done(deletions.get(key), 3, reply);
         }
         records.put(key, new Record(draw(), value, expiresAtMillis));
         yield new Done(records.get(key).version(), 2, reply);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.smallrye.mutiny.Uni;
 import io.trefoil.WaitLimit;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -22,7 +21,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.resp.ErrorReplies;
-import io.trefoil.resp.PlanRun;
 import io.trefoil.resp.PortCommand;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SessionServices;
@@ -97,8 +95,6 @@ class DatabaseCommandsTest {
   void byDefaultTheKeysOfHttpClientsAreNotFlushed() {
     fill(0, 3);
     assertError("FLUSHDB", "ERR .*trefoil.resp.flush-all.*");
-    assertError("RENAME 1 new", "CROSSSLOT .*several-keys.*");
-    assertError("MSET a 1 b 2", "CROSSSLOT .*several-keys.*");
     fill(10, 2);
     fill(1, 600);
     assertError("FLUSHALL ASYNC", "ERR .*trefoil.resp.flush-all.*");
@@ -160,13 +156,8 @@ class DatabaseCommandsTest {
     List<Bytes> words = Stream.of(line.split(" ")).map(Bytes::of).toList();
     var named =
         KeyspaceCommands.commands().stream().filter(each -> words.getFirst().is(each.name()));
-    Uni<Reply> reply =
-        switch (named.findFirst().orElseThrow().body()) {
-          case PortCommand.Alone alone -> alone.function().apply(session, words);
-          case PortCommand.Planned planned ->
-              planned.function().apply(session, words).chain(plan -> PlanRun.of(session, plan));
-        };
-    return reply.await().atMost(WaitLimit.MAX_WAIT);
+    var body = (PortCommand.Alone) named.findFirst().orElseThrow().body();
+    return body.function().apply(session, words).await().atMost(WaitLimit.MAX_WAIT);
   }
 
   private Outcome delete(Key key) {

@@ -78,7 +78,8 @@ public sealed interface Operation {
     /// The limit on the total size of the values that it reads, in bytes.
     int MAX_READ_BYTES = 4 << 20;
 
-    /// All keys that it may read or write; at least one.
+    /// The keys that it is known to use; at least one. It may ask its workspace for others too.
+    /// These are then locked, and it runs again.
     SortedSet<Key> keys();
 
     /// The first key, which keeps the outcome of the request's Idempotency-Key.
@@ -93,7 +94,7 @@ public sealed interface Operation {
     /// False if it only reads. It then takes no locks, unless its keys keep changing.
     boolean mayWrite();
 
-    /// The number of its operations, which is at least the number of its keys and of its writes.
+    /// At least the number of its [#keys], and at least as often as it writes any one key.
     int size();
 
     /// The size of its arguments in bytes.

@@ -125,7 +125,7 @@ public sealed interface Outcome {
     }
   }
 
-  /// A finished call that wrote nothing, so the key keeps its version.
+  /// A reply without a version: of a call that wrote nothing, or of a program on several keys.
   record Unchanged(Value reply) implements Outcome {}
 
   /// A transaction that was evaluated.

@@ -5,18 +5,25 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The keys of a transaction while it runs: their records at one instant, and its own writes.
 public final class Workspace {
   private final Map<Key, Record> records;
   private final Map<Key, Record> written = new LinkedHashMap<>();
+  private final Set<Key> missing = new LinkedHashSet<>();
   private final long wallMillis;
+  private final long maxWork;
+  private long work;
 
   /// @param records a record or tombstone for each key. A key that is written must have its lock
   /// @param wallMillis the cluster's time, in milliseconds since 1970
-  public Workspace(Map<Key, Record> records, long wallMillis) {
+  /// @param maxWork the budget for programs, as in [Interpreter#run]
+  public Workspace(Map<Key, Record> records, long wallMillis, long maxWork) {
+    this.maxWork = maxWork;
     this.records = records;
     this.wallMillis = wallMillis;
   }
@@ -58,7 +65,39 @@ public final class Workspace {
     return written;
   }
 
+  /// The version of a key's last write, even if that was a deletion. It is [Version#NONE] if the
+  /// key was never written, or its tombstone has been removed.
+  public Version lastVersion(Key key) {
+    return latest(key).version();
+  }
+
+  /// The keys that were read although the workspace does not have them. They seem absent, so that
+  /// the run can find further keys. But it must not write, and its result is discarded.
+  public Set<Key> missing() {
+    return missing;
+  }
+
+  /// The budget for programs. The result of a run that [spends][#spend] more is discarded.
+  public long maxWork() {
+    return maxWork;
+  }
+
+  /// Counts the work of a program.
+  public void spend(long more) {
+    work += more;
+  }
+
+  /// The work so far.
+  public long work() {
+    return work;
+  }
+
   private Record latest(Key key) {
-    return written.getOrDefault(key, records.get(key));
+    Record known = written.getOrDefault(key, records.get(key));
+    if (known == null) {
+      missing.add(key);
+      return Record.tombstone(Version.NONE);
+    }
+    return known;
   }
 }

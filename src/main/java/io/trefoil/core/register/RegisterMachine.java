@@ -186,7 +186,7 @@ public final class RegisterMachine
     this.coordinator =
         new Coordinator(
             directory, trips, batcher, settings.admission().maxOpen(), this::beginTransaction);
-    this.steps = new TransactionSteps(context, coordinator);
+    this.steps = new TransactionSteps(context, coordinator, proposer.slowLane());
     this.resolver = new LockResolver(steps);
     this.transactions = new TransactionScheduler(steps);
     this.admission =

@@ -4,6 +4,7 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.KeyType;
 import io.trefoil.redis.Slot;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,12 @@ public final class MemberSet extends StoredCollection {
   /// The set of a key. Another type is an error.
   public static MemberSet in(Slot slot) {
     return open(new MemberSet(slot));
+  }
+
+  /// A view of all members, which counts as work on each of them.
+  public Set<Bytes> members() {
+    visit(size());
+    return Collections.unmodifiableSet(members);
   }
 
   /// Whether it has this member.

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// A sorted set.
 public final class ScoredSet extends StoredCollection {
@@ -31,6 +32,12 @@ public final class ScoredSet extends StoredCollection {
   /// The member of this name.
   public Optional<ScoredMember> get(Bytes name) {
     return Optional.ofNullable(byName.get(name));
+  }
+
+  /// A view of the names of all members, which counts as work on each of them.
+  public Set<Bytes> names() {
+    visit(size());
+    return Collections.unmodifiableSet(byName.keySet());
   }
 
   /// A view of all members, from the lowest or from the highest on.

@@ -22,6 +22,21 @@ final class CountArguments {
     return count;
   }
 
+  /// Takes a number that is 1 or more.
+  static long positive(Arguments arguments, String name) {
+    long count = Numbers.parseLong(arguments.next()).orElse(0);
+    if (count < 1) {
+      throw new CommandException("ERR " + name + " should be greater than 0");
+    }
+    return count;
+  }
+
+  /// Takes the number after LIMIT, of which 0 means no limit.
+  static long limit(Arguments arguments) {
+    long limit = natural(arguments, "LIMIT can't be negative");
+    return limit == 0 ? Long.MAX_VALUE : limit;
+  }
+
   /// Takes a number that can be negated.
   static long signed(Arguments arguments) {
     long count = arguments.nextLong();

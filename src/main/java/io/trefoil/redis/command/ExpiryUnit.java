@@ -39,9 +39,10 @@ enum ExpiryUnit {
     return toTime(amount, slot, arguments);
   }
 
-  /// The key's expiry in this unit, rounded.
+  /// The key's expiry in this unit, rounded. A locked value may have outlived its expiry.
   long amount(Slot slot) {
-    return Long.divideUnsigned(slot.expiresAtMillis() - origin(slot) + millis / 2, millis);
+    return Long.divideUnsigned(
+        Math.max(0, slot.expiresAtMillis() - origin(slot)) + millis / 2, millis);
   }
 
   private long origin(Slot slot) {

@@ -6,6 +6,8 @@ import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.collection.ElementList;
@@ -13,7 +15,7 @@ import io.trefoil.redis.collection.IndexRange;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/// Commands on one list. None of them waits.
+/// Commands on lists. None of them waits.
 public final class ListCommands {
   /// The commands.
   public static final List<CommandSpec> ALL =
@@ -24,6 +26,9 @@ public final class ListCommands {
           LIST.writes("RPUSHX", -3, ifPresent(ListCommands::pushLast)),
           LIST.writes("LPOP", -2, (slot, rest) -> pop(slot, rest, false)),
           LIST.writes("RPOP", -2, (slot, rest) -> pop(slot, rest, true)),
+          LIST.writes("LMOVE", 5, KeyPositions.TWO, ListCommands::move),
+          LIST.writes("RPOPLPUSH", 3, KeyPositions.TWO, ListCommands::move),
+          LIST.writes("LMPOP", -4, KeyPositions.COUNTED, ListCommands::popFromAny),
           LIST.reads("LLEN", 2, (slot, _) -> Reply.of(ElementList.in(slot).size())),
           LIST.reads("LRANGE", 4, ListCommands::getRange),
           LIST.reads("LINDEX", 3, ListCommands::get),
@@ -63,8 +68,34 @@ public final class ListCommands {
     if (list.isEmpty()) {
       return hasCount ? Reply.NULL_ARRAY : Reply.NULL;
     }
-    List<Bytes> popped = list.replace(IndexRange.outermost(count, atEnd, list.size()), List.of());
-    return hasCount ? Reply.bulks(atEnd ? popped.reversed() : popped) : Reply.of(popped.getFirst());
+    List<Bytes> popped = take(list, count, atEnd);
+    return hasCount ? Reply.bulks(popped) : Reply.of(popped.getFirst());
+  }
+
+  private static List<Bytes> take(ElementList list, long count, boolean atEnd) {
+    List<Bytes> taken = list.replace(IndexRange.outermost(count, atEnd, list.size()), List.of());
+    return atEnd ? taken.reversed() : taken;
+  }
+
+  private static Reply popFromAny(Keyspace keys, Arguments arguments) {
+    MultiPop pop = MultiPop.read(arguments, "LEFT", "RIGHT");
+    return pop.run(keys, slot -> Reply.bulks(take(ElementList.in(slot), pop.count(), pop.atEnd())));
+  }
+
+  /// The element is pushed first, so it stays where it is if the target is full.
+  private static Reply move(Keyspace keys, Arguments arguments) {
+    Slot from = keys.slot(arguments.next());
+    Slot to = keys.slot(arguments.next());
+    boolean fromEnd = !arguments.hasNext() || arguments.nextIsSecondOf("LEFT", "RIGHT");
+    boolean toEnd = arguments.hasNext() && arguments.nextIsSecondOf("LEFT", "RIGHT");
+    ElementList source = ElementList.in(from);
+    if (source.isEmpty()) {
+      return Reply.NULL;
+    }
+    ElementList target = ElementList.in(to);
+    target.insert(
+        toEnd ? target.size() : 0, source.get(IndexRange.outermost(1, fromEnd, source.size())));
+    return Reply.of(take(source, 1, fromEnd).getFirst());
   }
 
   private static Reply getRange(Slot slot, Arguments arguments) {

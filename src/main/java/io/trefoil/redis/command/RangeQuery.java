@@ -10,7 +10,8 @@ import io.trefoil.redis.collection.ScoredMember;
 import io.trefoil.redis.collection.ScoredSet;
 import java.util.List;
 
-/// One ZRANGE, or one of the older commands whose name says the order and the kind of range.
+/// One ZRANGE or ZRANGESTORE, or one of the older commands whose name says the order and the kind
+/// of range.
 final class RangeQuery {
   private RangeBy by;
   private boolean isReversed;
@@ -24,6 +25,11 @@ final class RangeQuery {
   }
 
   Reply run(Slot slot, Arguments arguments) {
+    List<ScoredMember> found = select(slot, arguments);
+    return SortedSetCommands.reply(found, withScores);
+  }
+
+  List<ScoredMember> select(Slot slot, Arguments arguments) {
     Bytes start = arguments.next();
     Bytes stop = arguments.next();
     while (arguments.hasNext()) {
@@ -33,12 +39,13 @@ final class RangeQuery {
     List<ScoredMember> range = by.select(slot, start, stop, isReversed);
     List<ScoredMember> found = by == RangeBy.RANK ? range : limited(range);
     ScoredSet.in(slot).visit(found.size());
-    return SortedSetCommands.reply(found, withScores);
+    return found;
   }
 
   private void readOption(Arguments arguments) {
-    boolean mayChoose = arguments.command().equals("zrange");
-    if (arguments.accept("WITHSCORES")) {
+    boolean isStored = arguments.command().equals("zrangestore");
+    boolean mayChoose = isStored || arguments.command().equals("zrange");
+    if (!isStored && arguments.accept("WITHSCORES")) {
       withScores = true;
     } else if (arguments.remaining() > 2 && arguments.accept("LIMIT")) {
       offset = arguments.nextLong();

@@ -4,13 +4,17 @@ import static io.trefoil.redis.CommandGroup.SET;
 
 import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.collection.MemberSet;
 import java.util.List;
+import java.util.Set;
 
-/// Commands on one set.
+/// Commands on sets.
 public final class SetCommands {
   /// The commands.
   public static final List<CommandSpec> ALL =
@@ -23,9 +27,73 @@ public final class SetCommands {
           SET.reads("SMISMEMBER", -3, SetCommands::hasEach),
           SET.writes("SPOP", -2, (slot, rest) -> pop(slot, rest)),
           SET.reads("SRANDMEMBER", -2, (slot, rest) -> draw(slot, rest)),
+          SET.writes("SMOVE", 4, KeyPositions.TWO, SetCommands::move),
+          combining(SetOperation.UNION),
+          storing(SetOperation.UNION),
+          combining(SetOperation.INTER),
+          storing(SetOperation.INTER),
+          combining(SetOperation.DIFF),
+          storing(SetOperation.DIFF),
+          SET.reads("SINTERCARD", -3, KeyPositions.COUNTED, SetCommands::countCommon),
           SET.reads("SSCAN", -3, CollectionScan.of(MemberSet::in)));
 
   private SetCommands() {}
+
+  private static Reply move(Keyspace keys, Arguments arguments) {
+    Slot from = keys.slot(arguments.next());
+    Slot to = keys.slot(arguments.next());
+    List<Bytes> member = arguments.rest();
+    if (!from.exists()) {
+      return Reply.of(0);
+    }
+    MemberSet source = MemberSet.in(from);
+    MemberSet target = MemberSet.in(to);
+    boolean isMember = source.contains(member.getFirst());
+    if (isMember && from != to) {
+      target.add(member);
+      source.remove(member);
+    }
+    return Reply.of(isMember);
+  }
+
+  private static CommandSpec combining(SetOperation operation) {
+    return SET.reads(
+        "S" + operation,
+        -2,
+        KeyPositions.EVERY,
+        (keys, rest) -> asSet(operation.of(sets(keys, rest.rest()))));
+  }
+
+  private static CommandSpec storing(SetOperation operation) {
+    return SET.writes(
+        "S" + operation + "STORE",
+        -3,
+        KeyPositions.EVERY,
+        (keys, rest) -> {
+          Slot target = keys.slot(rest.next());
+          List<Bytes> members = operation.of(sets(keys, rest.rest()));
+          target.replace(() -> MemberSet.in(target).add(members));
+          return Reply.of(members.size());
+        });
+  }
+
+  private static Reply countCommon(Keyspace keys, Arguments arguments) {
+    long count = CountArguments.positive(arguments, "numkeys");
+    if (count > arguments.remaining()) {
+      throw new CommandException("ERR Number of keys can't be greater than number of args");
+    }
+    List<Bytes> names = arguments.take(count);
+    long limit = Long.MAX_VALUE;
+    while (arguments.accept("LIMIT")) {
+      limit = CountArguments.limit(arguments);
+    }
+    arguments.end();
+    return Reply.of(Math.min(limit, SetOperation.INTER.of(sets(keys, names)).size()));
+  }
+
+  private static List<Set<Bytes>> sets(Keyspace keys, List<Bytes> names) {
+    return names.stream().map(name -> MemberSet.in(keys.slot(name)).members()).toList();
+  }
 
   private static Reply has(Slot slot, Bytes member) {
     return Reply.of(MemberSet.in(slot).contains(member));

@@ -6,6 +6,8 @@ import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
 import io.trefoil.redis.collection.IndexRange;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Commands on one sorted set.
+/// Commands on sorted sets.
 public final class SortedSetCommands {
   /// The commands.
   public static final List<CommandSpec> ALL =
@@ -42,6 +44,15 @@ public final class SortedSetCommands {
           SORTED_SET.writes("ZPOPMIN", -2, (slot, rest) -> pop(slot, rest, false)),
           SORTED_SET.writes("ZPOPMAX", -2, (slot, rest) -> pop(slot, rest, true)),
           SORTED_SET.reads("ZRANDMEMBER", -2, (slot, rest) -> draw(slot, rest)),
+          ScoredCombination.replying(SetOperation.UNION),
+          ScoredCombination.storing(SetOperation.UNION),
+          ScoredCombination.replying(SetOperation.INTER),
+          ScoredCombination.storing(SetOperation.INTER),
+          ScoredCombination.replying(SetOperation.DIFF),
+          ScoredCombination.storing(SetOperation.DIFF),
+          SORTED_SET.reads("ZINTERCARD", -3, KeyPositions.COUNTED, ScoredCombination::countCommon),
+          SORTED_SET.writes("ZRANGESTORE", -5, KeyPositions.TWO, SortedSetCommands::storeRange),
+          SORTED_SET.writes("ZMPOP", -4, KeyPositions.COUNTED, SortedSetCommands::popFromAny),
           SORTED_SET.reads("ZSCAN", -3, CollectionScan.of(ScoredSet::in)));
 
   private SortedSetCommands() {}
@@ -100,10 +111,37 @@ public final class SortedSetCommands {
   private static Reply pop(Slot slot, Arguments arguments, boolean isReversed) {
     boolean hasCount = CountArguments.isGiven(arguments);
     long count = hasCount ? CountArguments.natural(arguments) : 1;
-    ScoredSet set = ScoredSet.in(slot);
-    List<ScoredMember> popped =
-        set.remove(IndexRange.outermost(count, false, set.size()).in(set.ranked(isReversed)));
+    List<ScoredMember> popped = take(slot, count, isReversed);
     return hasCount ? reply(popped, true) : new Reply.Array(namesAndScores(popped));
+  }
+
+  private static List<ScoredMember> take(Slot slot, long count, boolean isReversed) {
+    ScoredSet set = ScoredSet.in(slot);
+    return set.remove(IndexRange.outermost(count, false, set.size()).in(set.ranked(isReversed)));
+  }
+
+  private static Reply popFromAny(Keyspace keys, Arguments arguments) {
+    MultiPop pop = MultiPop.read(arguments, "MIN", "MAX");
+    return pop.run(
+        keys,
+        slot ->
+            new Reply.Array(
+                take(slot, pop.count(), pop.atEnd()).stream()
+                    .map(member -> Reply.array(Reply.of(member.name()), scoreOf(member)))
+                    .toList()));
+  }
+
+  private static Reply storeRange(Keyspace keys, Arguments arguments) {
+    Slot target = keys.slot(arguments.next());
+    return store(
+        target,
+        List.copyOf(
+            new RangeQuery(RangeBy.RANK, false).select(keys.slot(arguments.next()), arguments)));
+  }
+
+  static Reply store(Slot target, List<ScoredMember> members) {
+    target.replace(() -> ScoredSet.in(target).put(members));
+    return Reply.of(members.size());
   }
 
   private static Reply draw(Slot slot, Arguments arguments) {

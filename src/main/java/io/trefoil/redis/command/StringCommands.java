@@ -7,14 +7,17 @@ import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
 import io.trefoil.redis.KeyType;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Numbers;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.Slot;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Commands on strings. A string is the value that HTTP shows. A new one is plain octets, an edited
@@ -32,8 +35,10 @@ public final class StringCommands {
           STRING.writes("GETDEL", 2, (slot, _) -> getAndDelete(slot)),
           STRING.writes("GETEX", -2, StringCommands::getAndExpire),
           STRING.writes("DELIFEQ", 3, StringCommands::deleteIfEqual),
-          STRING.reads("MGET", -2, StringCommands::getEach).withKeyStep(1),
-          STRING.writes("MSET", -3, StringCommands::setEach).withKeyStep(2),
+          STRING.reads("MGET", -2, KeyPositions.EVERY, StringCommands::getEach),
+          STRING.writes("MSET", -3, KeyPositions.PAIRS, (keys, rest) -> setEach(keys, rest, true)),
+          STRING.writes(
+              "MSETNX", -3, KeyPositions.PAIRS, (keys, rest) -> setEach(keys, rest, false)),
           STRING.writes(
               "APPEND", 3, (slot, rest) -> write(slot, orEmpty(slot).length, rest.next())),
           STRING.reads("STRLEN", 2, (slot, _) -> Reply.of(orEmpty(slot).length)),
@@ -107,17 +112,28 @@ public final class StringCommands {
     return Reply.of(slot.string().equals(Optional.of(arguments.next())) && slot.delete());
   }
 
-  private static Reply getEach(Slot slot, Arguments arguments) {
-    Reply value = slot.type() == KeyType.STRING ? Reply.of(slot.string()) : Reply.NULL;
-    return new Reply.Array(Collections.nCopies(1 + arguments.remaining(), value));
+  private static Reply getEach(Keyspace keys, Arguments arguments) {
+    return new Reply.Array(
+        arguments.rest().stream()
+            .map(keys::slot)
+            .map(slot -> slot.type() == KeyType.STRING ? Reply.of(slot.string()) : Reply.NULL)
+            .toList());
   }
 
-  private static Reply setEach(Slot slot, Arguments arguments) {
-    if (arguments.remaining() % 2 == 0) {
+  private static Reply setEach(Keyspace keys, Arguments arguments, boolean mayReplace) {
+    if (arguments.remaining() % 2 != 0) {
       throw CommandException.arity(arguments.command());
     }
-    replace(slot, arguments.rest().getLast());
-    return Reply.OK;
+    Map<Slot, Bytes> values = new LinkedHashMap<>();
+    while (arguments.hasNext()) {
+      values.put(keys.slot(arguments.next()), arguments.next());
+    }
+    values.forEach((slot, value) -> slot.requireRoomForString(value.length()));
+    boolean isSet = mayReplace || values.keySet().stream().noneMatch(Slot::exists);
+    if (isSet) {
+      values.forEach(StringCommands::replace);
+    }
+    return mayReplace ? Reply.OK : Reply.of(isSet);
   }
 
   private static void replace(Slot slot, Bytes value) {

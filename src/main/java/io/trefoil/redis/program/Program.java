@@ -1,11 +1,13 @@
 package io.trefoil.redis.program;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandSpec;
 import io.trefoil.redis.CommandTable;
+import io.trefoil.redis.KeyName;
+import io.trefoil.redis.Keyspace;
+import io.trefoil.redis.Publication;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.redis.Slot;
@@ -18,24 +20,19 @@ import io.trefoil.redis.command.SetCommands;
 import io.trefoil.redis.command.SortedSetCommands;
 import io.trefoil.redis.command.StringCommands;
 import io.trefoil.redis.script.ScriptCommands;
-import io.trefoil.wire.proto.RedisProto;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// Redis commands on one key that take effect atomically: a single command, consecutive commands of
-/// a pipeline, or a transaction. As in Redis, a command that fails does not undo the others. But if
+/// Redis commands that take effect atomically: a single command, consecutive commands of a
+/// pipeline, or a transaction. As in Redis, a command that fails does not undo the others. But if
 /// the program exceeds its [WorkBudget] or the limit for replies, none of them takes effect.
 ///
-/// @param key as the client named it
 /// @param commands each with all its words, beginning with the name
-/// @param protocol 2 or 3: the version of RESP for the replies
-/// @param seed the seed of all random choices, so that running the program again repeats them
-/// @param maxValueBytes the maximum size of a value, in bytes
-public record Program(
-    Bytes key, List<List<Bytes>> commands, int protocol, long seed, int maxValueBytes) {
-
+public record Program(List<List<Bytes>> commands, Keyspace.Context context) {
   /// All commands that a program can have.
   public static final CommandTable COMMANDS =
       new CommandTable(
@@ -57,26 +54,36 @@ public record Program(
   /// members is several times larger in RESP than as a stored value.
   public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
 
-  /// The reply to every command of a program whose replies or work are above their limit.
-  public static final Reply.Encoded REPLIES_TOO_LARGE =
-      new Reply.Encoded(
-          Bytes.of("-ERR too large a reply or too much work at once; nothing was written\r\n"));
+  /// The answer of a program whose replies or work are above their limit.
+  public static final ProgramAnswer TOO_LARGE =
+      new ProgramAnswer.Failed(
+          "ERR too large a reply or too much work at once; nothing was written");
 
-  /// The maximum number of bytes that protobuf adds to each reply.
+  /// The maximum number of bytes that protobuf adds to each reply or word.
   private static final int FRAME_BYTES = 4;
+
+  private static final Keyspace.Context DEFAULTS =
+      new Keyspace.Context(0, 2, 0, Value.MAX_BYTES, List.of());
 
   /// What a program did.
   ///
-  /// @param state what the key holds afterwards
-  /// @param replies one for each command
+  /// @param writes the new states of the keys that it has written
   /// @param work in the unit of [WorkBudget], including one for each byte of the replies
-  public record Result(Slot.State state, List<Reply.Encoded> replies, long work) {
-    /// The replies in one array, for [Program#unpack]. It is empty if the program exceeded a limit.
-    public byte[] packedReplies() {
-      return replies.stream().allMatch(REPLIES_TOO_LARGE::equals)
-          ? new byte[0]
-          : toProto(replies.stream().map(Reply.Encoded::bytes).toList()).toByteArray();
+  public record Result(ProgramAnswer answer, Map<KeyName, Slot.State> writes, long work) {
+    static Result withoutEffect(ProgramAnswer answer, long work) {
+      return new Result(answer, Collections.emptyMap(), work);
     }
+  }
+
+  /// A program for database 0 in RESP2, without scripts that publish.
+  public static Program of(List<List<Bytes>> commands) {
+    return new Program(commands, DEFAULTS);
+  }
+
+  /// Runs one command as if each of its keys had this record, and discards what it writes.
+  public static Reply runAlone(List<Bytes> words, Optional<Record> record) {
+    var budget = new WorkBudget(WorkBudget.MAX_WORK);
+    return run(new Keyspace(DEFAULTS, COMMANDS, _ -> record, 1, budget), words);
   }
 
   /// Whether any of its commands may write.
@@ -85,100 +92,63 @@ public record Program(
         .anyMatch(words -> COMMANDS.find(words.getFirst()).filter(CommandSpec::writes).isPresent());
   }
 
-  /// Runs the commands with the largest budget. The same arguments always give the same result,
-  /// unless a script reaches its deadline (see [WorkBudget]).
+  /// Runs the commands where only one key is at hand. If they use another, they have no effect.
   ///
-  /// @param record what the key's register contains; it may have expired
-  /// @param nowMillis the cluster's time, in milliseconds since 1970
-  public Result run(Optional<Record> record, long nowMillis) {
-    return run(record, nowMillis, WorkBudget.MAX_WORK);
+  /// @param key a key of the selected database; empty for none
+  /// @param record empty if that key has no value
+  public Result runOn(Optional<Bytes> key, Optional<Record> record, long nowMillis, long maxWork) {
+    List<KeyName> missing = new ArrayList<>(0);
+    Result result =
+        run(
+            name -> {
+              if (name.database() == context.database() && name.name().equals(key.orElse(null))) {
+                return record;
+              }
+              missing.add(name);
+              return Optional.empty();
+            },
+            nowMillis,
+            maxWork);
+    return missing.isEmpty()
+        ? result
+        : Result.withoutEffect(new ProgramAnswer.NeedsKey(missing.getFirst()), result.work());
   }
 
-  /// Runs the commands with a budget of `maxWork`. If that is not enough, nothing is written, and
-  /// the result's work is above the budget. The caller can then try again with a larger one.
-  public Result run(Optional<Record> record, long nowMillis, long maxWork) {
+  /// Runs the commands. The same arguments always give the same result, unless a script reaches its
+  /// deadline (see [WorkBudget]).
+  ///
+  /// @param records gives the record of a key; empty if it has no value
+  /// @param nowMillis the cluster's time, in milliseconds since 1970
+  /// @param maxWork if this budget is not enough, nothing is written, and the result's work is
+  ///   above it. The caller can then try again with a larger one
+  public Result run(Function<KeyName, Optional<Record>> records, long nowMillis, long maxWork) {
     var budget = new WorkBudget(maxWork);
-    var context = new Slot.Context(key, protocol, seed, maxValueBytes, COMMANDS);
-    var slot = new Slot(context, record, nowMillis, budget);
-    Slot.State before = slot.state();
-    List<Reply.Encoded> replies = new ArrayList<>(commands.size());
+    var keyspace = new Keyspace(context, COMMANDS, records, nowMillis, budget);
+    var answer = new ProgramAnswer.Replies(new ArrayList<>(commands.size()), new ArrayList<>(0));
     int maxBytes = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
     int bytes = 0;
     for (List<Bytes> words : commands) {
-      int room = (int) Math.min(maxBytes - FRAME_BYTES, budget.left()) - bytes;
-      Optional<byte[]> reply = ReplyEncoder.encode(run(slot, words), protocol, room);
-      bytes += FRAME_BYTES + reply.map(encoded -> encoded.length).orElse(room);
-      if (reply.isEmpty() || budget.left() < bytes) {
-        return new Result(before, tooLarge(), budget.used() + bytes);
+      Reply reply = run(keyspace, words);
+      for (List<Bytes> message : keyspace.takePublished()) {
+        answer.publications().add(new Publication(answer.replies().size(), message));
+        bytes += message.stream().mapToInt(word -> 2 * FRAME_BYTES + word.length()).sum();
       }
-      replies.add(new Reply.Encoded(Bytes.of(reply.get())));
+      int room = Math.clamp(Math.min(maxBytes - FRAME_BYTES, budget.left()) - bytes, 0, maxBytes);
+      Optional<byte[]> encoded = ReplyEncoder.encode(reply, context.protocol(), room);
+      bytes += FRAME_BYTES + encoded.map(all -> all.length).orElse(room);
+      if (encoded.isEmpty() || budget.left() < bytes) {
+        return Result.withoutEffect(TOO_LARGE, budget.used() + bytes);
+      }
+      answer.replies().add(new Reply.Encoded(Bytes.of(encoded.get())));
     }
-    Slot.State after = slot.state();
-    return new Result(after, replies, budget.used() + bytes);
+    Map<KeyName, Slot.State> writes = keyspace.writes();
+    return new Result(answer, writes, budget.used() + bytes);
   }
 
-  private static Reply run(Slot slot, List<Bytes> words) {
+  private static Reply run(Keyspace keyspace, List<Bytes> words) {
     return COMMANDS
         .find(words.getFirst())
-        .map(spec -> spec.run(slot, words))
+        .map(spec -> spec.run(keyspace, words))
         .orElseGet(() -> new Reply.Failure("ERR unknown command '" + words.getFirst() + "'"));
-  }
-
-  private List<Reply.Encoded> tooLarge() {
-    return Collections.nCopies(commands.size(), REPLIES_TOO_LARGE);
-  }
-
-  /// The replies in [Result#packedReplies], one for each command.
-  ///
-  /// @throws IllegalArgumentException if the bytes are malformed
-  public List<Reply.Encoded> unpack(byte[] packed) {
-    try {
-      return packed.length == 0
-          ? tooLarge()
-          : fromProto(RedisProto.ByteStrings.parseFrom(packed)).stream()
-              .map(Reply.Encoded::new)
-              .toList();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("the replies of a program are malformed", e);
-    }
-  }
-
-  /// The program as protobuf.
-  public byte[] encode() {
-    var proto =
-        RedisProto.RedisProgram.newBuilder()
-            .setKey(UnsafeByteOperations.unsafeWrap(key.array()))
-            .setProtocol(protocol)
-            .setSeed(seed)
-            .setMaxValueBytes(maxValueBytes);
-    commands.forEach(words -> proto.addCommands(toProto(words)));
-    return proto.build().toByteArray();
-  }
-
-  /// The reverse of [#encode].
-  ///
-  /// @throws IllegalArgumentException if the bytes are malformed
-  public static Program decode(byte[] bytes) {
-    try {
-      var proto = RedisProto.RedisProgram.parseFrom(bytes);
-      return new Program(
-          Bytes.of(proto.getKey().toByteArray()),
-          proto.getCommandsList().stream().map(Program::fromProto).toList(),
-          proto.getProtocol(),
-          proto.getSeed(),
-          proto.getMaxValueBytes());
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("the program is malformed", e);
-    }
-  }
-
-  private static RedisProto.ByteStrings toProto(List<Bytes> items) {
-    var proto = RedisProto.ByteStrings.newBuilder();
-    items.forEach(item -> proto.addItems(UnsafeByteOperations.unsafeWrap(item.array())));
-    return proto.build();
-  }
-
-  private static List<Bytes> fromProto(RedisProto.ByteStrings proto) {
-    return proto.getItemsList().stream().map(item -> Bytes.of(item.toByteArray())).toList();
   }
 }

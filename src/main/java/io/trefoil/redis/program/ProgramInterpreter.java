@@ -7,19 +7,19 @@ import io.trefoil.core.operation.Operation.Update;
 import io.trefoil.redis.Slot;
 import java.util.Optional;
 
-/// Runs an encoded [Program] at its key's proposer. The reply of the resulting update holds the
-/// replies of all commands, which [Program#unpack] extracts.
+/// Runs an encoded [Program] at its key's proposer. The reply of the resulting update is an encoded
+/// [ProgramAnswer].
 public final class ProgramInterpreter implements Interpreter {
 
   @Override
   public Execution run(byte[] program, Optional<Record> current, long wallMillis, long maxWork) {
-    Program.Result result = Program.decode(program).run(current, wallMillis, maxWork);
-    Slot.State state = result.state();
-    Value reply = Value.of(result.packedReplies());
-    Update update =
-        state.wasWritten()
-            ? new Update.To(state.value(), state.expiresAtMillis(), Optional.of(reply))
-            : new Update.Keep(reply);
+    ProgramCodec.OnKey call = ProgramCodec.program(program);
+    Program.Result result = call.program().runOn(call.key(), current, wallMillis, maxWork);
+    Value reply = ProgramCodec.encode(result.answer());
+    Update update = new Update.Keep(reply);
+    for (Slot.State state : result.writes().values()) {
+      update = new Update.To(state.value(), state.expiresAtMillis(), Optional.of(reply));
+    }
     return new Execution(update, result.work());
   }
 }

@@ -18,7 +18,7 @@ public record LuaScript(Bytes body, boolean mayWrite) {
   private static final String NO_WRITES = "no-writes";
 
   /// The flags that Redis knows. Only `no-writes` has an effect here. The others are accepted and
-  /// ignored: they concern states that a Trefoil node does not have, or scripts with several keys.
+  /// ignored: they concern states that a Trefoil node does not have.
   private static final List<String> FLAGS =
       List.of(NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 

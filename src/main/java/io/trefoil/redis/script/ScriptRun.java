@@ -10,38 +10,39 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Numbers;
 import io.trefoil.redis.Reply;
-import io.trefoil.redis.Slot;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/// One execution of a script on one key. It implements the functions of the Lua table `redis`.
+/// One execution of a script. It implements the functions of the Lua table `redis`.
 ///
 /// As in Redis, a Lua error does not undo what the script wrote before. But if the script is
-/// stopped, because it exceeded a limit or used a second key, all its writes are undone.
+/// stopped, because it exceeded a limit or used a forbidden channel, all its writes and messages
+/// are undone.
 final class ScriptRun implements Sandbox.Host {
 
   private static final long STEPS_PER_NUMBER = 20;
   private static final long STEPS_PER_COMMAND = 100;
 
-  private final Slot slot;
+  private final Keyspace keyspace;
   private final List<Bytes> keys;
   private final boolean mayWrite;
-  private final Slot.State before;
+  private final Runnable undo;
   private final StepMeter meter;
   private final LuaFunctions functions;
   private LuaReplies replies = new LuaReplies(false);
 
-  ScriptRun(Slot slot, List<Bytes> keys, boolean mayWrite) {
-    this.slot = slot;
+  ScriptRun(Keyspace keyspace, List<Bytes> keys, boolean mayWrite) {
+    this.keyspace = keyspace;
     this.keys = keys;
     this.mayWrite = mayWrite;
-    this.before = slot.state();
-    this.meter = slot.budget().forScript();
-    this.functions = new LuaFunctions(meter, slot.random());
+    this.undo = keyspace.checkpoint();
+    this.meter = keyspace.budget().forScript();
+    this.functions = new LuaFunctions(meter, keyspace.random());
   }
 
   Reply run(LuaScript script, List<Bytes> arguments) {
@@ -58,7 +59,7 @@ final class ScriptRun implements Sandbox.Host {
         case Sandbox.Malformed wrong -> LuaScript.refusal(wrong).reply();
       };
     } catch (ScriptStopped stopped) {
-      slot.restore(before);
+      undo.run();
       return new Reply.Failure(stopped.getMessage() + " Nothing was written.");
     }
   }
@@ -113,7 +114,7 @@ final class ScriptRun implements Sandbox.Host {
       return switch (words.getFirst().upper()) {
         case "TIME" -> {
           requireArity(words.size() == 1);
-          long now = slot.nowMillis();
+          long now = keyspace.nowMillis();
           yield Reply.bulks(List.of(Bytes.of(now / 1000), Bytes.of(now % 1000 * 1000)));
         }
         case "PING" -> {
@@ -124,7 +125,8 @@ final class ScriptRun implements Sandbox.Host {
           requireArity(words.size() == 2);
           yield Reply.of(words.getLast());
         }
-        default -> onKey(words);
+        case "PUBLISH", "SPUBLISH" -> publish(words);
+        default -> onKeys(words);
       };
     } catch (CommandException refused) {
       return refused.reply();
@@ -143,23 +145,34 @@ final class ScriptRun implements Sandbox.Host {
     };
   }
 
-  private Reply onKey(List<Bytes> words) {
+  /// The message is sent only after the commit, so the number of its receivers is not known yet.
+  private Reply publish(List<Bytes> words) {
+    requireArity(words.size() == 3);
+    if (!mayWrite) {
+      throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
+    }
+    if (!keyspace.publish(words)) {
+      throw new ScriptStopped(
+          "NOPERM The client may not publish on the channel '%.128s'."
+              .formatted(LuaReplies.line(LuaReplies.string(words.get(1)))));
+    }
+    return Reply.of(0);
+  }
+
+  private Reply onKeys(List<Bytes> words) {
     CommandSpec command = offered(words.getFirst());
     requireArity(command.accepts(words.size()));
     if (command.writes() && !mayWrite) {
       throw new CommandException("ERR Write commands are not allowed from read-only scripts.");
     }
-    if (keys.isEmpty() || !command.keys(words).stream().allMatch(slot.key()::equals)) {
-      throw new ScriptStopped(ScriptCommands.ONE_KEY);
-    }
-    return command.run(slot, words);
+    return command.run(keyspace, words);
   }
 
   /// Finds a command that scripts may call. A missing one stops the script and undoes its writes.
   /// Redis may well have that command, so the author does not expect an error at this point, and an
   /// ordinary error would leave the script half done.
   private CommandSpec offered(Bytes name) {
-    return slot.context()
+    return keyspace
         .commands()
         .find(name)
         .filter(command -> command.group() != CommandGroup.SCRIPT)

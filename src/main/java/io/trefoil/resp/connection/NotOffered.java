@@ -22,17 +22,14 @@ public final class NotOffered {
               + " SPUBLISH PUBSUB MONITOR",
           "no command waits for another client",
           "BLPOP BRPOP BLMOVE BLMPOP BRPOPLPUSH BZPOPMIN BZPOPMAX BZMPOP",
-          "it would have to be atomic over several keys",
-          "MSETNX MSETEX COPY MOVE SWAPDB LCS SORT SORT_RO LMOVE RPOPLPUSH LMPOP SMOVE"
-              + " SINTER SINTERCARD SINTERSTORE SUNION SUNIONSTORE SDIFF SDIFFSTORE ZINTER"
-              + " ZINTERCARD ZINTERSTORE ZUNION ZUNIONSTORE ZDIFF ZDIFFSTORE ZRANGESTORE ZMPOP"
-              + " BITOP",
+          "few applications use it; a script can do the same",
+          "MSETEX LCS SORT SORT_RO",
           "there are no streams, bitmaps, HyperLogLogs or geographic indexes",
           "XADD XACK XAUTOCLAIM XCLAIM XDEL XGROUP XINFO XLEN XPENDING XRANGE XREAD"
               + " XREADGROUP XREVRANGE XSETID XTRIM SETBIT GETBIT BITCOUNT BITPOS BITFIELD"
               + " BITFIELD_RO PFADD PFCOUNT PFMERGE PFDEBUG PFSELFTEST GEOADD GEODIST GEOHASH"
               + " GEOPOS GEORADIUS GEORADIUS_RO GEORADIUSBYMEMBER GEORADIUSBYMEMBER_RO GEOSEARCH"
-              + " GEOSEARCHSTORE",
+              + " GEOSEARCHSTORE BITOP",
           "only whole keys expire",
           "HEXPIRE HPEXPIRE HEXPIREAT HPEXPIREAT HEXPIRETIME HPEXPIRETIME HTTL HPTTL"
               + " HPERSIST HGETEX HSETEX",
@@ -45,8 +42,8 @@ public final class NotOffered {
           "ACL DEBUG LATENCY MEMORY MODULE OBJECT SHUTDOWN SLOWLOG COMMANDLOG LOLWUT",
           "there are no stored functions; use EVAL",
           "FUNCTION FCALL FCALL_RO",
-          "keys are listed only in their order; use SCAN",
-          "RANDOMKEY");
+          "a database can only be walked key by key; use SCAN",
+          "RANDOMKEY SWAPDB");
 
   private static final Map<String, String> REASONS = new HashMap<>();
 

@@ -6,6 +6,7 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
 import io.trefoil.resp.ErrorReplies;
@@ -133,8 +134,7 @@ public final class ServerCommands {
         Program.COMMANDS
             .find(Bytes.of(command.name()))
             .filter(each -> each.group() != CommandGroup.SCRIPT);
-    int first = spec.isPresent() ? 1 : 0;
-    int step = spec.map(CommandSpec::keyStep).orElse(0);
+    KeyPositions keys = spec.map(CommandSpec::keys).orElse(new KeyPositions(0, 0, 0, 0));
     Reply none = Reply.array();
     return Reply.array(
         lower(command.name()),
@@ -142,9 +142,9 @@ public final class ServerCommands {
         new Reply.SetOf(
             spec.map(each -> new Reply.Status(each.writes() ? "write" : "readonly")).stream()
                 .toList()),
-        Reply.of(first),
-        Reply.of(step > 0 ? -1 : first),
-        Reply.of(Math.max(first, step)),
+        Reply.of(keys.first()),
+        Reply.of(keys.last()),
+        Reply.of(keys.step()),
         none,
         none,
         none,

@@ -4,18 +4,15 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
-import io.trefoil.redis.Slot;
-import io.trefoil.redis.WorkBudget;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.redis.script.LuaScript;
-import io.trefoil.resp.PlanRun;
 import io.trefoil.resp.Session;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
@@ -78,12 +75,8 @@ final class ScriptStore {
   }
 
   private static Map<String, LuaScript> scripts(Outcome.Found found) {
-    var context = new Slot.Context(LIST, 2, 0, Value.MAX_BYTES, Program.COMMANDS);
-    var budget = new WorkBudget(WorkBudget.MAX_WORK);
-    var slot = new Slot(context, found.record(), found.wallMillis(), budget);
     List<Bytes> range = List.of(Bytes.of("LRANGE"), LIST, Bytes.of(0), Bytes.of(-1));
-    var bodies =
-        (Reply.Array) Program.COMMANDS.find(range.getFirst()).orElseThrow().run(slot, range);
+    var bodies = (Reply.Array) Program.runAlone(range, found.record());
     return bodies.items().stream()
         .map(body -> LuaScript.of(((Reply.Bulk) body).bytes()))
         .collect(Collectors.toMap(LuaScript::sha, script -> script));
@@ -96,7 +89,7 @@ final class ScriptStore {
             List.of(Bytes.of("LREM"), LIST, Bytes.of(0), script.body()),
             List.of(Bytes.of("LTRIM"), LIST, Bytes.of(0), Bytes.of(PER_LIST - 2)),
             List.of(Bytes.of("LPUSH"), LIST, script.body()));
-    var program = new Program(LIST, commands, 2, 0, Value.MAX_BYTES);
+    byte[] program = ProgramCodec.encode(Program.of(commands), Optional.of(LIST));
     return session
         .compute(
             script.body().length(),
@@ -104,7 +97,7 @@ final class ScriptStore {
               script.requireWellFormed();
               return listOf(script.sha());
             })
-        .map(list -> new Operation.Call(list, program.encode(), new Condition.Always()))
+        .map(list -> new Operation.Call(list, program, new Condition.Always()))
         .chain(call -> execute(session, call));
   }
 
@@ -118,7 +111,7 @@ final class ScriptStore {
             key ->
                 execute(session, new Operation.Delete(key, new Condition.Present()))
                     .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
-        .merge(PlanRun.MAX_KEYS)
+        .merge(Session.KEYS_AT_ONCE)
         .onItem()
         .ignoreAsUni();
   }
@@ -133,7 +126,7 @@ final class ScriptStore {
 
   /// Executes an operation on a hidden key. Repeating any of these operations is harmless, so an
   /// unknown outcome is reported as `TRYAGAIN` instead of `UNKNOWN`.
-  static Uni<Outcome> execute(Session session, Operation operation) {
+  private static Uni<Outcome> execute(Session session, Operation operation) {
     return Uni.createFrom()
         .deferred(() -> session.keys().executeHidden(session.caller(), session.request(operation)))
         .map(outcome -> OutcomeProblems.definite(outcome, false));

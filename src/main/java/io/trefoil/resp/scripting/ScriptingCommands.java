@@ -2,20 +2,12 @@ package io.trefoil.resp.scripting;
 
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.trefoil.core.model.HiddenKeys;
-import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Operation;
-import io.trefoil.core.operation.Outcome;
-import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.Reply;
-import io.trefoil.redis.program.Program;
 import io.trefoil.redis.script.LuaScript;
-import io.trefoil.redis.script.ScriptCommands;
 import io.trefoil.resp.CommandPlan;
-import io.trefoil.resp.KeyCommand;
 import io.trefoil.resp.PortCommand;
 import io.trefoil.resp.Session;
 import io.trefoil.runtime.access.Need;
@@ -25,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 
 /// EVAL, EVALSHA and SCRIPT at the Redis port.
@@ -47,7 +38,10 @@ public final class ScriptingCommands {
         command("EVAL_RO", -3, (session, words) -> eval(session, words, false)),
         command("EVALSHA", -3, (session, words) -> evalSha(session, words, true)),
         command("EVALSHA_RO", -3, (session, words) -> evalSha(session, words, false)),
-        command("SCRIPT", -2, (session, words) -> script(session, words).map(CommandPlan::of)));
+        command(
+            "SCRIPT",
+            -2,
+            (session, words) -> script(session, words).map(CommandPlan.Answered::new)));
   }
 
   private static PortCommand command(
@@ -71,7 +65,7 @@ public final class ScriptingCommands {
         .call(found -> addIfMissing(session, script, found))
         .onFailure(ProblemException.class)
         .recoverWithNull()
-        .chain(() -> plan(session, script, words, mayWrite));
+        .map(_ -> plan(script, words, mayWrite));
   }
 
   private Uni<?> addIfMissing(Session session, LuaScript script, Optional<LuaScript> found) {
@@ -85,30 +79,14 @@ public final class ScriptingCommands {
             found ->
                 found.orElseThrow(
                     () -> new CommandException("NOSCRIPT No matching script. Please use EVAL.")))
-        .chain(script -> plan(session, script, words, mayWrite));
+        .map(script -> plan(script, words, mayWrite));
   }
 
-  private static Uni<CommandPlan> plan(
-      Session session, LuaScript script, List<Bytes> asked, boolean mayWrite) {
-    List<Bytes> keys = ScriptCommands.takeKeys(new Arguments(asked, 2));
+  private static CommandPlan plan(LuaScript script, List<Bytes> asked, boolean mayWrite) {
     List<Bytes> words = new ArrayList<>(asked);
     words.set(0, mayWrite && script.mayWrite() ? EVAL : EVAL_RO);
     words.set(1, script.body());
-    return keys.isEmpty()
-        ? withoutKey(session, words).map(CommandPlan::of)
-        : Uni.createFrom().item(CommandPlan.of(new KeyCommand(keys.getFirst(), words)));
-  }
-
-  /// Runs a script that has no key as a call on a hidden key, which is never written. That way the
-  /// script gets the cluster's time, and the same limits and slow lane as any other call. Calls on
-  /// one key wait for each other, so each client has its own hidden key.
-  private static Uni<Reply> withoutKey(Session session, List<Bytes> words) {
-    long seed = ThreadLocalRandom.current().nextLong();
-    var program = new Program(Bytes.EMPTY, List.of(words), session.protocol(), seed, 0);
-    var register = HiddenKeys.of("scripts/none/" + session.client().hashCode());
-    var call = new Operation.Call(register, program.encode(), new Condition.Always());
-    return ScriptStore.execute(session, call)
-        .map(outcome -> program.unpack(((Outcome.Unchanged) outcome).reply().bytes()).getFirst());
+    return new CommandPlan.Run(words);
   }
 
   private Uni<Reply> script(Session session, List<Bytes> words) {

@@ -7,7 +7,6 @@ import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.resp.AllowedCommand;
 import io.trefoil.resp.ErrorReplies;
-import io.trefoil.resp.PlanRun;
 import io.trefoil.resp.ProgramCall;
 import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
@@ -110,7 +109,7 @@ final class CommandPipeline {
         work -> {
           entry.work = work;
           entry.isShared =
-              work instanceof CommandWork.OnKey(var command, _)
+              work instanceof CommandWork.OnKey(var command)
                   && !command.isScript()
                   && received.bytes() < WINDOW_BYTES;
         },
@@ -149,12 +148,12 @@ final class CommandPipeline {
       return;
     }
     for (Entry entry : open) {
-      if (running.size() >= (isPerKey && !wasReplyLarge ? PlanRun.MAX_KEYS : 1)
+      if (running.size() >= (isPerKey && !wasReplyLarge ? Session.KEYS_AT_ONCE : 1)
           || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES)) {
         return;
       }
       if (entry.reply == null
-          && entry.work instanceof CommandWork.OnKey(var command, _)
+          && entry.work instanceof CommandWork.OnKey(var command)
           && !running.contains(command.key())) {
         run(command.key(), sharing(command.key()));
       }
@@ -168,7 +167,7 @@ final class CommandPipeline {
       if (entry.reply != null) {
         continue;
       }
-      if (entry.work instanceof CommandWork.OnKey(var command, _) && command.key().equals(key)) {
+      if (entry.work instanceof CommandWork.OnKey(var command) && command.key().equals(key)) {
         if (entry.isShared || group.isEmpty()) {
           group.add(entry);
         }
@@ -189,26 +188,18 @@ final class CommandPipeline {
     await(
         () ->
             refusal != null
-                ? Uni.createFrom().<List<Reply>>failure(refusal)
-                : session.authenticated(() -> new ProgramCall(session, commands).neighbours()),
+                ? Uni.createFrom().<List<Reply.Encoded>>failure(refusal)
+                : session.authenticated(() -> ProgramCall.neighbours(session, commands)),
         replies -> {
           running.remove(key);
           for (int i = 0; i < replies.size(); i++) {
-            end(group.get(i), combine(group.get(i), replies.get(i)));
+            end(group.get(i), replies.get(i));
           }
         },
         failure -> {
           running.remove(key);
           failed(group, failure);
         });
-  }
-
-  private static Reply combine(Entry entry, Reply ofPart) {
-    try {
-      return entry.onKey().plan().combine().apply(List.of(ofPart));
-    } catch (RuntimeException failure) {
-      return ErrorReplies.of(failure);
-    }
   }
 
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.

@@ -7,7 +7,6 @@ import io.trefoil.redis.CommandSpec;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
 import io.trefoil.resp.CommandPlan;
-import io.trefoil.resp.KeyCommand;
 import io.trefoil.resp.PortCommand;
 import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
@@ -30,7 +29,7 @@ public final class PortCommands {
 
   /// Fills the table. A later command replaces an earlier one of the same name.
   public PortCommands() {
-    add(Program.COMMANDS.all().stream().map(PortCommands::onOneKey).toList());
+    add(Program.COMMANDS.all().stream().map(PortCommands::ofProgram).toList());
     add(KeyspaceCommands.commands());
     add(new ScriptingCommands().commands());
     add(RespTransaction.commands());
@@ -42,12 +41,12 @@ public final class PortCommands {
     commands.forEach(command -> byName.put(command.name(), command));
   }
 
-  private static PortCommand onOneKey(CommandSpec spec) {
+  private static PortCommand ofProgram(CommandSpec spec) {
     return PortCommand.planned(
         spec.name(),
         spec.arity(),
         spec.group(),
-        (_, words) -> Uni.createFrom().item(CommandPlan.of(new KeyCommand(words.get(1), words))));
+        (_, words) -> Uni.createFrom().item(new CommandPlan.Run(words)));
   }
 
   /// All commands.

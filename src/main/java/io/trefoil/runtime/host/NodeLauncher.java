@@ -10,7 +10,6 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
-import io.trefoil.core.model.Value;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
@@ -157,10 +156,9 @@ public class NodeLauncher {
   private static void loadLua() {
     List<Bytes> words =
         Stream.of("EVAL", "return redis.call('INCR', KEYS[1])", "1", "key").map(Bytes::of).toList();
-    var program = new Program(words.getLast(), List.of(words), 2, 0, Value.MAX_BYTES);
-    Reply.Encoded reply = program.run(Optional.empty(), 1).replies().getFirst();
-    if (reply.isError()) {
-      LOG.warnf("A trial script failed: %s", reply.line());
+    Reply reply = Program.runAlone(words, Optional.empty());
+    if (reply instanceof Reply.Failure failure) {
+      LOG.warnf("A trial script failed: %s", failure.text());
     }
   }
 

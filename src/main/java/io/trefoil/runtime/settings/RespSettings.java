@@ -12,11 +12,6 @@ public interface RespSettings {
   @Bounds(min = "0", max = "65535")
   OptionalInt port();
 
-  /// What happens to MSET, RENAME and transactions on several keys, which cannot be atomic:
-  /// `refuse`, or `split` to do them key by key. A failure can then leave a part done.
-  @WithDefault("refuse")
-  SeveralKeys severalKeys();
-
   /// The order in which the commands of one connection take effect: `program` as they were sent, or
   /// `per-key`, which is faster because commands on different keys overlap.
   @WithDefault("program")
@@ -32,12 +27,6 @@ public interface RespSettings {
   /// clients, including locks and their fencing counters.
   @WithDefault("false")
   boolean flushAll();
-
-  /// The values of [#severalKeys].
-  enum SeveralKeys {
-    REFUSE,
-    SPLIT
-  }
 
   /// The values of [#order].
   enum Order {

@@ -9,6 +9,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.redis.program.ProgramTransaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -97,6 +98,10 @@ public record ClientCall(
 
   /// The keys that it may read or write.
   Collection<Key> keys() {
+    if (operation instanceof ProgramTransaction program
+        && program.access() instanceof KnownKeys(var known)) {
+      return known;
+    }
     return operation instanceof Operation.Transaction transaction
         ? transaction.keys()
         : List.of(operation.key());

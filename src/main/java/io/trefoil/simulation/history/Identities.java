@@ -5,6 +5,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.program.ProgramTransaction;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,12 @@ final class Identities {
   /// @throws Contradiction if the answers contradict each other in any order
   Identities(List<ClientCall> calls) throws Contradiction {
     hasSums = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Add);
-    hasPrograms = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Call);
+    hasPrograms =
+        calls.stream()
+            .anyMatch(
+                call ->
+                    call.operation() instanceof Operation.Call
+                        || call.operation() instanceof ProgramTransaction);
     hasNewExpiries = calls.stream().anyMatch(call -> call.operation() instanceof Operation.Expire);
     for (ClientCall call : calls) {
       if (call.operation() instanceof Operation.Put put && !written.add(put.value())) {

@@ -7,11 +7,11 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.TransactionStep;
-import io.trefoil.redis.Slot;
-import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramCodec;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -114,7 +114,7 @@ record KeyModel(long clockErrorMillis) {
     ExpiryWindow asked = ExpiryWindow.of(call, call.ttlMillis(), clockErrorMillis);
     return switch ((Operation.Change) call.operation()) {
       case TransactionStep _ -> throw new IllegalArgumentException("no client sends " + call);
-      case Operation.Call made -> run(Program.decode(made.program()), call, state);
+      case Operation.Call made -> run(ProgramCodec.program(made.program()), call, state);
       case Operation.Put put -> new Changed(state.holding(put.value(), asked));
       case Operation.Delete _ -> new Changed(state.absent());
       case Operation.Expire _ ->
@@ -123,24 +123,14 @@ record KeyModel(long clockErrorMillis) {
     };
   }
 
-  /// A program runs at the time 0, so a new expiry is its time to live. The last of all times
-  /// stands for the expiry that the key has.
-  private Result run(Program program, ClientCall call, KeyState state) {
-    long kept = state.expiry().equals(ExpiryWindow.NEVER) ? 0 : Long.MAX_VALUE;
-    Program.Result result =
-        program.run(state.value().map(_ -> new Record(state.version(), state.value(), kept)), 0);
-    Slot.State after = result.state();
-    Value reply = Value.of(result.packedReplies());
-    if (!after.wasWritten() || state.value().isEmpty() && after.value().isEmpty()) {
-      return new Replied(reply);
-    }
-    ExpiryWindow expiry =
-        after.expiresAtMillis() == kept
-            ? state.expiry()
-            : ExpiryWindow.of(call, after.expiresAtMillis(), clockErrorMillis);
-    return new Changed(
-        after.value().map(value -> state.holding(value, expiry)).orElse(state.absent()),
-        Optional.of(reply));
+  private Result run(ProgramCodec.OnKey made, ClientCall call, KeyState state) {
+    var programs =
+        new ProgramModel(
+            clockErrorMillis, call, Collections.singletonMap(call.operation().key(), state));
+    Value reply = programs.run(made.program());
+    return programs.written().isEmpty()
+        ? new Replied(reply)
+        : new Changed(programs.written().get(call.operation().key()), Optional.of(reply));
   }
 
   private static Result add(Operation.Add add, KeyState state, ExpiryWindow expiry) {

@@ -3,6 +3,7 @@ package io.trefoil.simulation.history;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.redis.program.ProgramTransaction;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -126,7 +127,7 @@ final class Search {
               versions.get(i).entrySet().stream()
                   .anyMatch(shown -> isTooHigh(shown.getKey(), shown.getValue())));
       for (int i : open) {
-        if (model.after(certain.get(i), state).contains(state)) {
+        if (!hidesWrites(certain.get(i)) && model.after(certain.get(i), state).contains(state)) {
           offer(certain.get(i), new Place(with(done, i), state), order.used);
           return;
         }
@@ -169,6 +170,12 @@ final class Search {
         orders.add(new Order(place, used, order, call));
       }
     }
+  }
+
+  /// A program on several keys tells no versions. It may change nothing now, because it writes what
+  /// is there, and still change something later.
+  private static boolean hidesWrites(ClientCall call) {
+    return call.operation() instanceof ProgramTransaction program && program.mayWrite();
   }
 
   private static boolean isSubset(BitSet some, BitSet all) {

@@ -1,10 +1,14 @@
 package io.trefoil.simulation.history;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramTransaction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// How several keys behave if calls come one at a time. The operations of a transaction follow each
@@ -17,9 +21,24 @@ record StoreModel(KeyModel model) {
     for (Key key : call.keys()) {
       found = step(found, key, before -> model.foundBy(call, before));
     }
+    if (call.operation() instanceof ProgramTransaction transaction) {
+      return found.stream()
+          .flatMap(each -> run(transaction.program(), call, each).stream())
+          .toList();
+    }
     return call.isRolledBack()
         ? found.stream().filter(each -> !run(call, List.of(each)).isEmpty()).toList()
         : run(call, found);
+  }
+
+  private Optional<Map<Key, KeyState>> run(
+      Program program, ClientCall call, Map<Key, KeyState> state) {
+    var programs = new ProgramModel(model.clockErrorMillis(), call, state);
+    Outcome expected = new Outcome.Unchanged(programs.run(program));
+    Map<Key, KeyState> next = new LinkedHashMap<>(state);
+    next.putAll(programs.written());
+    return Optional.of(next)
+        .filter(_ -> call.isUnknown() || call.outcome().equals(Optional.of(expected)));
   }
 
   private List<Map<Key, KeyState>> run(ClientCall call, List<Map<Key, KeyState>> found) {

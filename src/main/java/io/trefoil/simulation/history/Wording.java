@@ -11,6 +11,8 @@ import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramCodec;
+import io.trefoil.redis.program.ProgramTransaction;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -29,7 +31,9 @@ final class Wording {
       case Operation.Delete(var key, var condition) -> "delete " + key + of(condition);
       case Operation.Add add -> "add " + add.amount() + " to " + add.key() + of(add.condition());
       case Operation.Expire(var key, var condition) -> "expire " + key + of(condition);
-      case Operation.Call call -> of(Program.decode(call.program())) + of(call.condition());
+      case Operation.Call call ->
+          of(ProgramCodec.program(call.program()).program()) + of(call.condition());
+      case ProgramTransaction transaction -> of(transaction.program());
       case Operation.Inspect(var key) -> "inspect " + key;
       case Operation.Check(var key, var condition) -> "check " + key + of(condition);
       case OperationList list ->

@@ -1,13 +1,17 @@
 package io.trefoil.simulation.workload;
 
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramCodec;
+import io.trefoil.redis.program.ProgramTransaction;
+import io.trefoil.simulation.history.KnownKeys;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -31,7 +35,51 @@ public final class RedisCalls {
   private static final String SLOW =
       "for i = 1, 200000 do end return redis.call('GETSET', KEYS[1], ARGV[1])";
 
+  /// Which of its arguments it uses as a key depends on the value of its only declared key.
+  private static final String INDIRECT =
+      "local other = ARGV[1 + redis.call('INCR', KEYS[1]) % 2]"
+          + " return redis.call('GETSET', other, ARGV[3])";
+
+  private static final String PEEK = "return redis.call('MGET', KEYS[1], ARGV[1], ARGV[2])";
+
   private RedisCalls() {}
+
+  /// Commands or a script on some of these keys.
+  public static Operation.Transaction onSeveral(List<Key> keys, RandomGenerator random) {
+    List<String> some = random.ints(3, 0, keys.size()).mapToObj(i -> keys.get(i).text()).toList();
+    String a = some.get(0);
+    String b = some.get(1);
+    String c = some.get(2);
+    String number = Integer.toString(random.nextInt(1, 1_000));
+    List<List<String>> commands =
+        switch (random.nextInt(10)) {
+          case 0 ->
+              List.of(List.of(random.nextBoolean() ? "MSET" : "MSETNX", a, number, b, number));
+          case 1 -> List.of(List.of("MGET", a, b, c));
+          case 2 -> List.of(List.of("DEL", a, b));
+          case 3 -> List.of(List.of(random.nextBoolean() ? "RENAME" : "COPY", a, b));
+          case 4 -> List.of(List.of("DECRBY", a, number), List.of("INCRBY", b, number));
+          case 5 -> List.of(List.of("RPUSH", a, number), List.of("RPOPLPUSH", a, b));
+          case 6 -> List.of(List.of("EVAL_RO", PEEK, "1", a, b, c));
+          case 7 -> List.of(List.of("EVAL", SLOW, "2", a, b, number));
+          default -> List.of(List.of("EVAL", INDIRECT, "1", a, b, c, number));
+        };
+    return transaction(keys, commands);
+  }
+
+  /// Commands as one transaction, which uses no other keys than these.
+  public static Operation.Transaction transaction(List<Key> keys, List<List<String>> commands) {
+    Program program =
+        Program.of(commands.stream().map(words -> words.stream().map(Bytes::of).toList()).toList());
+    List<Key> named =
+        program.commands().stream()
+            .flatMap(
+                words ->
+                    Program.COMMANDS.find(words.getFirst()).orElseThrow().keys().in(words).stream())
+            .map(name -> new Key(name.text()))
+            .toList();
+    return new ProgramTransaction(program, named, Collections.emptyMap(), new KnownKeys(keys));
+  }
 
   /// A call of any kind.
   ///
@@ -85,7 +133,9 @@ public final class RedisCalls {
   }
 
   private static Operation.Call call(Key key, Condition condition, List<List<Bytes>> commands) {
-    var program = new Program(Bytes.of(key.text()), commands, 2, 0, Value.MAX_BYTES);
-    return new Operation.Call(key, program.encode(), condition);
+    return new Operation.Call(
+        key,
+        ProgramCodec.encode(Program.of(commands), Optional.of(Bytes.of(key.text()))),
+        condition);
   }
 }

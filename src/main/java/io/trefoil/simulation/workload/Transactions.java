@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Clients run transactions on a few keys, and use the same keys with all operations of a
+/// Clients run transactions, Redis commands and scripts on a few keys, and use the same keys with all operations of a
 /// [RegisterMix], which also lists them. Snapshots are taken in the middle of that. After a while
 /// they go on with new keys, so that each history is short enough for an exact check.
 public final class Transactions implements Workload {
@@ -112,7 +112,8 @@ public final class Transactions implements Workload {
   }
 
   private Operation next(RandomGenerator random) {
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(8)) {
+      case 6, 7 -> RedisCalls.onSeveral(keys, random);
       case 0, 1 -> mix.operation(anyKey(random), random);
       case 2 -> new OperationList(keys.stream().map(Transactions::get).map(Request::of).toList());
       default -> transaction(random);

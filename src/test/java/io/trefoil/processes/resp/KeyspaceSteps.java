@@ -2,6 +2,8 @@ package io.trefoil.processes.resp;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +11,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.processes.cluster.Retrying;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -49,13 +53,29 @@ record KeyspaceSteps(RespCluster cluster) {
       assertEquals("value", redis.hget("moved", "field"));
       assertTrue(redis.ttl("moved") > 0);
       assertError("ERR no such key", () -> redis.rename("hash", "other"));
-      assertError("ERR the target key exists", () -> redis.rename("a", "b"));
+
       assertEquals(0, redis.renamenx("a", "b"));
       assertEquals("OK", redis.rename("a", "a"));
 
       assertError("ERR The key has 513", () -> redis.del("a", "k".repeat(513)));
       assertEquals(2, redis.del("a", "a", "none", "b"));
       assertEquals(Set.of("moved"), redis.keys("*"));
+    }
+  }
+
+  /// The ticket is absent when the first client watches it, and again when that client spends it.
+  void watchOfAnAbsentKey() {
+    try (Jedis first = cluster.jedis(1, RespCluster.WRITER);
+        Jedis second = cluster.jedis(2, RespCluster.WRITER)) {
+      first.watch("ticket");
+      second.set("ticket", "1");
+      assertEquals("1", first.get("ticket"));
+      assertEquals(1, second.del("ticket"));
+      var spending = first.multi();
+      spending.del("ticket");
+      spending.incr("spent");
+      assertNull(spending.exec());
+      assertFalse(second.exists("spent"));
     }
   }
 
@@ -92,7 +112,10 @@ record KeyspaceSteps(RespCluster cluster) {
     List<String> changed = new CopyOnWriteArrayList<>();
     try (Jedis writer = cluster.jedis(1, RespCluster.WRITER);
         Trefoil http = cluster.http()) {
-      writer.mset(names.stream().flatMap(name -> Stream.of(name, "v")).toArray(String[]::new));
+      names.stream()
+          .flatMap(name -> Stream.of(name, "v"))
+          .gather(Gatherers.windowFixed(2 * Operation.Transaction.MAX_SIZE))
+          .forEach(pairs -> writer.mset(pairs.toArray(String[]::new)));
       try (var _ = http.watchPrefix("trefoil/h", change -> changed.add(change.key()))) {
         awaitChange(http, "trefoil/here-first", changed);
         assertEquals(names, scanAtEveryNode());

@@ -17,7 +17,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
-/// Three packaged nodes with tokens. They split commands on several keys, and allow FLUSHALL.
+/// Three packaged nodes with tokens. They allow FLUSHALL.
 record RespCluster(RunningCluster nodes) implements AutoCloseable {
 
   static final String OPERATOR = "token-of-the-operator";
@@ -52,7 +52,6 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
             "trefoil.cluster.partitions=64",
             "trefoil.eviction-delay=1h",
             "trefoil.lease=60s",
-            "trefoil.resp.several-keys=split",
             "trefoil.resp.flush-all=true",
             "trefoil.resp.timeout=" + WaitLimit.DEADLINE));
   }

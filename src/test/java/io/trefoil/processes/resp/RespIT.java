@@ -68,8 +68,13 @@ class RespIT {
   }
 
   @Test
-  void commandsOnSeveralKeysWorkKeyByKey() {
+  void commandsOnSeveralKeysWork() {
     cluster.fromEmpty(new KeyspaceSteps(cluster)::severalKeys);
+  }
+
+  @Test
+  void watchSeesAKeyThatCameAndWent() {
+    cluster.fromEmpty(new KeyspaceSteps(cluster)::watchOfAnAbsentKey);
   }
 
   @Test

@@ -36,7 +36,12 @@ record ScriptSteps(RespCluster cluster) {
       assertEquals("2", operator.evalsha(second.scriptLoad(READ), 1, "shop/n"));
       assertEquals("[\"a\"]", first.eval("return cjson.encode(ARGV)", 0, "a"));
       assertRefused("ERR Error compiling", () -> first.scriptLoad("return +"));
-      assertRefused("CROSSSLOT", () -> first.eval(COUNT, 2, "shop/n", "shop/m"));
+      String move =
+          "redis.call('incr', 'shop/m') return pcall(redis.call, 'rename', 'shop/m', ARGV[1])";
+      assertRefused("NOPERM", () -> first.eval(move, 0, "public/m"));
+      assertRefused("NOPERM", () -> first.eval(move, 0, "secret/m"));
+      assertEquals(1L, first.eval(move, 0, "shop/moved"));
+      assertEquals("1", second.get("shop/moved"));
       assertRefused(
           "ERR The script passed",
           () -> first.eval("redis.call('del', KEYS[1]) while 1 do end", 1, "shop/n"));

@@ -9,7 +9,10 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.MalformedCollections.Flawed;
+import io.trefoil.redis.WorkBudget;
+import io.trefoil.redis.program.MemoryKeys;
 import io.trefoil.redis.program.Program;
 import java.util.List;
 import java.util.Map;
@@ -157,12 +160,13 @@ class StoredCollectionTest {
   private String run(String commands) {
     var words = Stream.of(commands.split("; ")).map(StoredCollectionTest::words).toList();
     var result =
-        new Program(Bytes.of("k"), words, 2, seed++, limit)
-            .run(value.map(present -> Record.of(Version.NONE, present)), 1);
-    value = result.state().value();
-    StringBuilder text = new StringBuilder();
-    result.replies().forEach(reply -> text.append(reply.bytes()));
-    return text.toString().replace("\r\n", " ").strip();
+        new Program(words, new Keyspace.Context(0, 2, seed++, limit, List.of()))
+            .run(
+                _ -> value.map(present -> Record.of(Version.NONE, present)),
+                1,
+                WorkBudget.MAX_WORK);
+    result.writes().values().forEach(state -> value = state.value());
+    return MemoryKeys.text(result.answer());
   }
 
   private static List<Bytes> words(String command) {

@@ -1,24 +1,21 @@
 package io.trefoil.redis.compare;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.model.Record;
-import io.trefoil.core.model.Version;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.Keyspace;
 import io.trefoil.redis.Reply;
-import io.trefoil.redis.Slot;
+import io.trefoil.redis.program.MemoryKeys;
 import io.trefoil.redis.program.Program;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/// One key without a node. Each command and each transaction is a [Program] on its stored bytes.
+/// Keys without a node. Each command and each transaction is a [Program] on their stored bytes.
 final class ProgramResponder implements Responder {
   private final int protocol;
-  private Optional<Record> record = Optional.empty();
+  private final MemoryKeys keys = new MemoryKeys();
   private long seed;
 
   ProgramResponder(int protocol) {
@@ -44,15 +41,10 @@ final class ProgramResponder implements Responder {
 
   private List<WireReply> together(List<List<String>> commands) throws IOException {
     var words = commands.stream().map(ProgramResponder::toBytes).toList();
-    var program = new Program(Bytes.of(RandomCommands.KEY), words, protocol, seed++, 1 << 20);
-    var result = program.run(record, System.currentTimeMillis());
-    Slot.State state = result.state();
-    if (state.wasWritten()) {
-      assertTrue(program.writes(), commands::toString);
-      record = Optional.of(new Record(Version.NONE, state.value(), state.expiresAtMillis()));
-    }
+    var program = new Program(words, new Keyspace.Context(0, protocol, seed++, 1 << 20, List.of()));
+    var result = keys.run(program, System.currentTimeMillis());
     List<WireReply> replies = new ArrayList<>();
-    for (Reply.Encoded reply : result.replies()) {
+    for (Reply.Encoded reply : MemoryKeys.replies(result)) {
       replies.add(WireReply.read(new ByteArrayInputStream(reply.bytes().array())));
     }
     return replies;

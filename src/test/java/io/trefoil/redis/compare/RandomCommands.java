@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandGroup;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyPositions;
 import io.trefoil.redis.program.Program;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -24,9 +25,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Makes rounds of commands on one key, by the grammar in `redis/commands.txt`.
+/// Makes rounds of commands on three keys, by the grammar in `redis/commands.txt`.
 public final class RandomCommands {
-  static final String KEY = "K";
+  private static final List<String> KEYS = List.of("K", "L", "M");
 
   /// Any two times to live of a round differ by this much or more, so no reply depends on speed.
   static final Duration DAY = Duration.ofDays(1);
@@ -69,7 +70,7 @@ public final class RandomCommands {
     return words.get(words.contains(FORWARD) ? 4 : 0).toUpperCase(Locale.ROOT);
   }
 
-  /// Some 60 commands. They find the key without a value, and leave it so.
+  /// Some 75 commands. They find the keys without values, and leave them so.
   List<List<String>> round() {
     days = random.ints(1, 10_000).distinct().iterator();
     List<String> section = any(sections);
@@ -77,15 +78,15 @@ public final class RandomCommands {
     while (round.size() < ROUND) {
       round.addAll(oneIn(12) ? transaction(section) : step(section));
     }
-    round.addAll(expand(WHOLE_STATE + " ; DEL K"));
+    KEYS.forEach(key -> round.addAll(expand(WHOLE_STATE.replace(" K", " " + key))));
+    round.addAll(expand("DEL K L M"));
     return round;
   }
 
   private List<List<String>> transaction(List<String> section) {
     List<List<String>> commands = new ArrayList<>();
     if (isForPort && oneIn(2)) {
-      // It has a value then: WATCH misses an absent key that is created and deleted again.
-      commands.addAll(expand("SETNX K 1 ; WATCH K"));
+      commands.addAll(expand("WATCH K ?<k>"));
       commands.addAll(step(section));
     }
     commands.add(List.of("MULTI"));
@@ -106,11 +107,11 @@ public final class RandomCommands {
     if (spec.group() == CommandGroup.SCRIPT) {
       return commands;
     }
-    if (spec.keyStep() == 0 && oneIn(6)) {
+    if (spec.keys().equals(KeyPositions.ONE) && oneIn(6)) {
       spoil(last);
     }
     if (oneIn(12)) {
-      last.addAll(0, List.of(oneIn(4) ? "EVAL_RO" : "EVAL", FORWARD, "1", KEY));
+      last.addAll(0, List.of(oneIn(4) ? "EVAL_RO" : "EVAL", FORWARD, "1", "K"));
     }
     if (spec.name().equals("SPOP")) {
       // The two servers have kept different members.
@@ -129,7 +130,8 @@ public final class RandomCommands {
       case 1 -> word.addFirst(junk);
       case 2 -> word.replaceAll(_ -> junk);
       case 3 -> words.subList(at - 1, words.size()).clear();
-      default -> words.replaceAll(each -> each.equals(KEY) ? KEY : each.toLowerCase(Locale.ROOT));
+      default ->
+          words.replaceAll(each -> KEYS.contains(each) ? each : each.toLowerCase(Locale.ROOT));
     }
   }
 

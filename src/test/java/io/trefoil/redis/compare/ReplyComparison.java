@@ -3,6 +3,7 @@ package io.trefoil.redis.compare;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 public final class ReplyComparison implements AutoCloseable {
   private static final List<String> DRAWS =
       List.of("SPOP", "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER");
+  private static final List<String> UNORDERED = List.of("SUNION", "SINTER", "SDIFF");
   private static final List<String> TIMES = List.of("TTL", "PTTL", "EXPIRETIME", "PEXPIRETIME");
   private static final Pattern LONG_FRACTION =
       Pattern.compile("-?(?=[\\d.]{17})\\d+(\\.\\d+|0)(e[+-]\\d+)?");
@@ -65,7 +67,9 @@ public final class ReplyComparison implements AutoCloseable {
 
   private boolean differs(List<List<String>> history, WireReply theirs, WireReply ours) {
     String name = RandomCommands.nameOf(history.getLast());
-    if (agree(name, theirs, ours)) {
+    if (UNORDERED.contains(name)
+        ? agree(name, sorted(theirs), sorted(ours))
+        : agree(name, theirs, ours)) {
       return false;
     }
     String story =
@@ -75,6 +79,13 @@ public final class ReplyComparison implements AutoCloseable {
             .replaceAll("\\p{Cntrl}", "?");
     differences.merge(name, story, (one, other) -> one.length() < other.length() ? one : other);
     return true;
+  }
+
+  private static WireReply sorted(WireReply reply) {
+    return new WireReply(
+        reply.type(),
+        reply.text(),
+        reply.items().stream().sorted(Comparator.comparing(WireReply::text)).toList());
   }
 
   private static boolean agree(String name, WireReply theirs, WireReply ours) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The commands on one key, compared with a real server. `RespIT` does the same over the port.
+/// The commands on keys, compared with a real server. `SameRepliesIT` does the same over the port.
 class SameRepliesTest {
   @Tag("external")
   @ParameterizedTest
@@ -33,7 +33,7 @@ class SameRepliesTest {
   void everyCommandOfTheTableIsGenerated() throws IOException {
     var missing = new TreeSet<>(Program.COMMANDS.all().stream().map(CommandSpec::name).toList());
     Stream.generate(new RandomCommands(0, false)::round)
-        .limit(200)
+        .limit(400)
         .flatMap(List::stream)
         .forEach(words -> missing.remove(words.getFirst()));
     assertEquals(Set.of(), missing, "these need a line in redis/commands.txt");

@@ -15,6 +15,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Update;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.WorkBudget;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Strings and expiry at a known time, and what holds for a program as a whole.
 class ProgramTest {
   private static final int LIMIT = 1 << 20;
+  private static final String TOO_LARGE = MemoryKeys.text(Program.TOO_LARGE);
   private static final Version VERSION =
       new Version(new Ballot(1, new HybridTimestamp(2), new NodeId(3), 4));
 
@@ -52,7 +54,7 @@ class ProgramTest {
       INCR k; INCRBY k 9223372036854775807 | :1 -ERR increment or decrement would overflow
       GETEX k EX 0 | -ERR invalid expire time in 'getex' command
           MSET k a k | -ERR wrong number of arguments for 'mset' command
-      DEL k other | -CROSSSLOT only commands on one key are atomic together
+      SET k a; DEL k other | needs other
       """)
   void commandsReplyInOrder(String commands, String replies) {
     assertEquals(replies, run(commands));
@@ -105,32 +107,28 @@ class ProgramTest {
   @Test
   void aWriteWhoseRepliesDoNotFitIsNotDone() {
     run("SETRANGE k 1048575 a");
-    assertEquals(refused(2), run("GET k; GETDEL k"));
-    assertEquals(refused(9), run("GET k; ".repeat(9)));
+    assertEquals(TOO_LARGE, run("GET k; GETDEL k"));
+    assertEquals(TOO_LARGE, run("GET k; ".repeat(9)));
     assertTrue(run("GETDEL k").startsWith("$1048576 "));
     assertTrue(Program.MAX_WRITE_REPLY_BYTES <= Operation.Call.MAX_BYTES);
   }
 
   @Test
   void tooMuchWorkWritesNothing() {
-    assertEquals(refused(1_000), run("SETRANGE k 1048575 a; ".repeat(1_000)));
+    assertEquals(TOO_LARGE, run("SETRANGE k 1048575 a; ".repeat(1_000)));
     assertEquals(0, writes);
   }
 
   @Test
   void aProgramThatGivesUpReportsMoreWorkThanItWasAllowed() {
     Program program = program("INCR k; INCR k");
-    long work = program.run(record, now).work();
-    assertTrue(program.run(record, now, work).state().wasWritten());
+    long work = program.run(_ -> record, now, WorkBudget.MAX_WORK).work();
+    assertFalse(program.run(_ -> record, now, work).writes().isEmpty());
     for (long allowed = 0; allowed < work; allowed++) {
-      Program.Result result = program.run(record, now, allowed);
-      assertFalse(result.state().wasWritten());
+      Program.Result result = program.run(_ -> record, now, allowed);
+      assertTrue(result.writes().isEmpty());
       assertTrue(result.work() > allowed);
     }
-  }
-
-  private static String refused(int commands) {
-    return ("-" + Program.REPLIES_TOO_LARGE.line() + " ").repeat(commands).strip();
   }
 
   private String contentType() {
@@ -142,18 +140,14 @@ class ProgramTest {
         Stream.of(commands.split("; "))
             .map(command -> Stream.of(command.split(" ")).map(Bytes::of).toList())
             .toList();
-    return new Program(Bytes.of("k"), words, 2, 0, LIMIT);
+    return Program.of(words);
   }
 
   private String run(String commands) {
-    Program program = program(commands);
-    Update update =
-        new ProgramInterpreter().run(program.encode(), record, now, Long.MAX_VALUE).update();
-    StringBuilder text = new StringBuilder();
-    program
-        .unpack(apply(update).orElseThrow().bytes())
-        .forEach(reply -> text.append(reply.bytes()));
-    return text.toString().replace("\r\n", " ").strip();
+    byte[] program = ProgramCodec.encode(program(commands), Optional.of(Bytes.of("k")));
+    Optional<Record> live = record.filter(each -> each.visibleAt(now));
+    Update update = new ProgramInterpreter().run(program, live, now, Long.MAX_VALUE).update();
+    return MemoryKeys.text(ProgramCodec.answer(apply(update).orElseThrow()));
   }
 
   private Optional<Value> apply(Update update) {

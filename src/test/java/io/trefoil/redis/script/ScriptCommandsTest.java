@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.lua.Sandbox;
 import io.trefoil.redis.Bytes;
-import io.trefoil.redis.Slot;
+import io.trefoil.redis.Keyspace;
+import io.trefoil.redis.Publication;
+import io.trefoil.redis.program.MemoryKeys;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramAnswer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -117,10 +121,10 @@ class ScriptCommandsTest {
   @Test
   void theScriptsOfATransactionShareOneBudget() {
     List<String> script = List.of("EVAL", WRITE + "for i = 1, 8e5 do end return 1", "1", "k");
-    assertEquals(":1", reply(program(Collections.nCopies(3, script)).run(Optional.empty(), NOW)));
-    assertStopped(
-        "-" + Program.REPLIES_TOO_LARGE.line(),
-        program(Collections.nCopies(4, script)).run(Optional.empty(), NOW));
+    assertEquals(":1", reply(new MemoryKeys().run(program(Collections.nCopies(3, script)), NOW)));
+    Program.Result result = new MemoryKeys().run(program(Collections.nCopies(4, script)), NOW);
+    assertEquals(Program.TOO_LARGE, result.answer());
+    assertEquals(Map.of(), result.writes());
   }
 
   @Test
@@ -194,12 +198,27 @@ class ScriptCommandsTest {
   }
 
   @Test
-  void aSecondKeyOrAMissingCommandWritesNothing() {
-    assertStopped("-CROSSSLOT", eval(WRITE + "pcall(redis.pcall, 'get', 'other')"));
-    assertStopped("-CROSSSLOT", eval(WRITE + "redis.call('del', 'k', 'other')"));
-    assertStopped("-CROSSSLOT", run(List.of("EVAL", WRITE, "2", "k", "other")));
-    assertStopped("-CROSSSLOT", run(List.of("EVAL", "redis.call('set', 'k', 1)", "0")));
-    assertStopped("-ERR Unknown command", eval(WRITE + "redis.call('publish', 'a', 'b')"));
+  void aScriptWritesKeysThatItDoesNotName() {
+    assertEquals(2, eval(WRITE + "redis.call('copy', 'k', 'other')").writes().size());
+  }
+
+  @Test
+  void aScriptPublishesOnlyIfItTakesEffect() {
+    String publish = "redis.call('publish', 'news/a', 'b') ";
+    assertEquals(1, publications(eval(publish)).size());
+    assertEquals(List.of(), publications(eval(publish + "while 1 do end")));
+    assertStopped("-NOPERM", eval(WRITE + "redis.call('publish', 'other', 'b')"));
+  }
+
+  private static List<Publication> publications(Program.Result result) {
+    return ((ProgramAnswer.Replies) result.answer()).publications();
+  }
+
+  @Test
+  void aMissingCommandWritesNothing() {
+    assertStopped(
+        "-ERR Unknown command",
+        eval(WRITE + "redis.call('set', 'other', 1) redis.call('xadd', 'a', 'b')"));
     assertStopped("-ERR Unknown command", eval(WRITE + "redis.call('eval', '', 0)"));
   }
 
@@ -208,7 +227,7 @@ class ScriptCommandsTest {
     Program.Result result = eval("#!lua\n" + WRITE + "\nlocal x = cmsgpack");
     assertTrue(
         reply(result).startsWith("-ERR user_script:3: 'cmsgpack' is not offered"), reply(result));
-    assertTrue(result.state().wasWritten());
+    assertEquals(1, result.writes().size());
   }
 
   @Test
@@ -218,7 +237,7 @@ class ScriptCommandsTest {
             List.of("SET", "k", "old"),
             List.of("EVAL", WRITE + "while 1 do end", "1", "k"),
             List.of("GET", "k"));
-    assertEquals("$3 old", reply(program(commands).run(Optional.empty(), NOW)));
+    assertEquals("$3 old", reply(new MemoryKeys().run(program(commands), NOW)));
   }
 
   @Test
@@ -243,7 +262,7 @@ class ScriptCommandsTest {
   void aScriptGivesUpAtTheBudgetOfItsProgramAndALockNeedsLittle() {
     long work =
         program(List.of(List.of("EVAL", "while 1 do end", "0")))
-            .run(Optional.empty(), NOW, 250_000)
+            .run(_ -> Optional.empty(), NOW, 250_000)
             .work();
     assertTrue(work > 250_000 && work < 260_000, "work " + work);
     String unlock =
@@ -253,7 +272,7 @@ class ScriptCommandsTest {
 
   private static void assertStopped(String error, Program.Result result) {
     assertTrue(reply(result).startsWith(error), reply(result));
-    assertEquals(new Slot.State(Optional.empty(), 0, false), result.state());
+    assertEquals(Map.of(), result.writes());
   }
 
   private static Program.Result eval(String script) {
@@ -261,15 +280,15 @@ class ScriptCommandsTest {
   }
 
   private static Program.Result run(List<String> words) {
-    return program(List.of(words)).run(Optional.empty(), NOW);
+    return new MemoryKeys().run(program(List.of(words)), NOW);
   }
 
   private static Program program(List<List<String>> commands) {
     var words = commands.stream().map(each -> each.stream().map(Bytes::of).toList()).toList();
-    return new Program(Bytes.of("k"), words, 2, 7, 1 << 20);
+    return new Program(words, new Keyspace.Context(0, 2, 7, 1 << 20, List.of(Bytes.of("news/"))));
   }
 
   private static String reply(Program.Result result) {
-    return result.replies().getLast().bytes().text().replace("\r\n", " ").strip();
+    return MemoryKeys.replies(result).getLast().bytes().text().replace("\r\n", " ").strip();
   }
 }

@@ -1,18 +1,17 @@
 package io.trefoil.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.operation.Operation;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RespTransactionTest extends TestPort {
-
-  private static final String SPLIT = "resp.several-keys=split";
 
   @ParameterizedTest
   @CsvSource(
@@ -26,12 +25,18 @@ class RespTransactionTest extends TestPort {
     MULTI; WATCH a; INCR a; EXEC; GET a                | +OK; -ERR *inside*; -EXECABORT *; nil
     MULTI; SET a x; INCR a; PING a b; EXEC; GET a      | *; [+OK, -ERR *, -ERR *]; x
     MULTI; INCR a; GET; EXEC; GET a                    | *; -EXECABORT *; nil
-    MULTI; INCR a; PUBLISH a b; EXEC; GET a            | *; -EXECABORT *; nil
+    MULTI; INCR a; BLPOP a 100; EXEC; GET a            | *; -EXECABORT *; nil
     MULTI; SELECT 1; INCR a; EXEC; GET a               | *; -EXECABORT *; nil
     MULTI; INCR a; RESET; GET a                        | *; +RESET; nil
-    MULTI; INCR a; INCR b; EXEC; GET a                 | *; -CROSSSLOT *several-keys=split*; nil
-    MULTI; INCR a; MSET a 1 b 1; EXEC; GET a           | *; -CROSSSLOT *; nil
-    MULTI; INCR a; DBSIZE; EXEC; GET a                 | *; -CROSSSLOT *; nil
+    MULTI; INCR a; INCR b; EXEC; GET a                 | *; [:1, :1]; 1
+    MULTI; INCR a; MSET a 5 b 1; EXEC; GET a           | *; [:1, +OK]; 5
+    MULTI; INCR a; DBSIZE; EXEC; GET a                 | *; -EXECABORT *; nil
+    WATCH a; SET a 1; DEL a; MULTI; INCR a; EXEC       | *; nil
+    WATCH a; DEL a; MULTI; INCR a; EXEC                | *; [:1]
+    WATCH b; MULTI; INCR a; EXEC                       | *; [:1]
+    WATCH b; INCR b; MULTI; INCR a; EXEC; GET a        | *; nil; nil
+    WATCH a; INCR a; SELECT 1; MULTI; INCR a; EXEC     | *; nil
+    SET a 1; MOVE a 1; GET a; SELECT 1; GET a          | +OK; :1; nil; +OK; 1
     WATCH a; MULTI; INCR a; UNWATCH; EXEC              | *; [:1, +OK]
     WATCH a; SET a 1; MULTI; SET a 2; EXEC; GET a      | *; nil; 1
     WATCH a; SET a 1; WATCH a; MULTI; INCR a; EXEC     | *; nil
@@ -66,15 +71,15 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
-  void splitKeysAreWrittenOnceInTheOrderOfTheirLastCommands() throws IOException {
-    start(SPLIT)
+  void severalKeysAreOneTransaction() throws IOException {
+    start()
         .expect("MULTI; MSET a 1 b 2; EXPIRE b 9; PING; DEL c a; EXEC", "*; [+OK, :1, +PONG, :1]");
-    assertEquals("Call b, Call c, Call a", operations());
+    assertEquals("ProgramTransaction a", operations());
   }
 
   @Test
   void aCommandOnSeveralKeysKeepsItsPlace() throws IOException {
-    start(SPLIT).expect("MULTI; INCR a; RENAME a b; INCR a; INCR b; EXEC", "*; [:1, +OK, :1, :2]");
+    start().expect("MULTI; INCR a; RENAME a b; INCR a; INCR b; EXEC", "*; [:1, +OK, :1, :2]");
   }
 
   @Test
@@ -82,16 +87,23 @@ class RespTransactionTest extends TestPort {
     start().expect("MULTI;" + "INCR a; PING;".repeat(5_000) + "EXEC", "*:5000, +PONG]");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "WATCH b; MULTI",
-        "WATCH a b; MULTI",
-        "WATCH a; MULTI; INCR b",
-        "WATCH a; SELECT 1; MULTI"
-      })
-  void watchNeverGuardsAnotherKey(String start) throws IOException {
-    start(SPLIT).expect(start + "; INCR a; EXEC; GET a", "*; -CROSSSLOT WATCH *; nil");
+  @Test
+  void aScriptThatFindsAnotherKeyRunsAgainAsATransaction() throws IOException {
+    start()
+        .expect(
+            "SET a b; EVAL return(redis.call('INCR',redis.call('GETSET',KEYS[1],'c'))) 1 a; MGET a b c",
+            "+OK; :1; [c, 1, nil]");
+  }
+
+  @Test
+  void tooManyKeysAreRefusedTogether() throws IOException {
+    List<String> pairs =
+        IntStream.rangeClosed(0, Operation.Transaction.MAX_SIZE).mapToObj(i -> i + " v").toList();
+    String error = "-ERR *" + Operation.Transaction.MAX_SIZE + "*";
+    RawResp client = start();
+    client.expect("MSET " + String.join(" ", pairs), error);
+    client.expect("MULTI; SET " + String.join("; SET ", pairs) + "; EXEC", "*; " + error);
+    assertEquals("", operations());
   }
 
   @Test
@@ -101,17 +113,10 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
-  void aFailureAfterAWriteIsUnknownAndEndsTheTransaction() throws IOException {
-    RawResp client = start(SPLIT);
-    String commands = "MULTI; INCR a; INCR slow; INCR c; EXEC";
+  void execSaysWhetherItMayHaveTakenEffect() throws IOException {
     node.next(NOT_DONE);
-    client.expect(commands, "*; -TRYAGAIN *");
-    client.send(RawResp.encode(commands));
-    await(node.reached::isDone);
-    node.next(NOT_DONE);
-    node.gate.complete(null);
-    assertTrue(client.read(5).getLast().startsWith("-UNKNOWN A part may have been written"));
-    client.expect("GET a; GET c", "1; nil");
+    node.next(UNKNOWN);
+    start().expect("MULTI; INCR a; INCR b; EXEC;".repeat(2), "*; -TRYAGAIN *; -UNKNOWN *");
   }
 
   @Test

@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
-import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.redis.Reply;
+import io.trefoil.redis.program.MemoryKeys;
 import io.trefoil.redis.program.Program;
-import java.util.Optional;
+import io.trefoil.redis.program.ProgramCodec;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -20,21 +19,20 @@ class RedisCallsTest {
   void everyKindOfCallWritesSometimesAndSomeRunLong() {
     var random = new SplittableRandom(1);
     var writing = new TreeSet<String>();
-    Optional<Record> record = Optional.empty();
+    var keys = new MemoryKeys();
     long mostWork = 0;
     for (int i = 0; i < 1_000; i++) {
-      Program program =
-          Program.decode(RedisCalls.any(new Key("k"), new Condition.Always(), 5, random).program());
-      Program.Result result = program.run(record, 0);
-      result.replies().stream()
+      var call = RedisCalls.any(new Key("k"), new Condition.Always(), 5, random);
+      Program program = ProgramCodec.program(call.program()).program();
+      Program.Result result = keys.run(program, 0);
+      MemoryKeys.replies(result).stream()
           .filter(Reply.Encoded::isError)
           .forEach(
               error ->
                   assertTrue(error.line().matches(".*(WRONGTYPE|not an integer).*"), error.line()));
-      if (result.state().wasWritten()) {
+      if (!result.writes().isEmpty()) {
         writing.add(program.commands().getFirst().getFirst().toString());
       }
-      record = result.state().value().map(value -> Record.of(Version.NONE, value));
       mostWork = Math.max(mostWork, result.work());
     }
     assertEquals(

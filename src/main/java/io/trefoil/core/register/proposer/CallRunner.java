@@ -75,19 +75,17 @@ final class CallRunner {
     long counted = Math.clamp(run.work(), 0, MAX_WORK);
     work += counted;
     longWork += counted > SlowLane.QUICK_WORK ? counted : 0;
-    return Optional.of(withoutExpired(run.update(), current, wallMillis));
+    return Optional.of(withoutExpired(run.update(), wallMillis));
   }
 
-  /// Turns the write of a value that has already expired into a deletion. If the key has no value,
-  /// a deletion would change nothing, so it becomes a plain reply.
-  private static Update withoutExpired(Update update, Optional<Record> current, long wallMillis) {
-    if (update instanceof Update.To(var value, long expiresAtMillis, var reply)
-        && (value.isEmpty() || expiresAtMillis != 0 && expiresAtMillis <= wallMillis)) {
-      return current.isEmpty() && reply.isPresent()
-          ? new Update.Keep(reply.get())
-          : new Update.To(Optional.empty(), 0, reply);
-    }
-    return update;
+  /// Turns the write of a value that has already expired into a deletion. A key that a program has
+  /// created and deleted gets a new tombstone too, because WATCH must notice that.
+  private static Update withoutExpired(Update update, long wallMillis) {
+    return update instanceof Update.To(_, long expiresAtMillis, var reply)
+            && expiresAtMillis != 0
+            && expiresAtMillis <= wallMillis
+        ? new Update.To(Optional.empty(), 0, reply)
+        : update;
   }
 
   private Update limited(Update update, int maxReplyBytes) {

@@ -253,6 +253,11 @@ public final class Proposer {
     Optional.ofNullable(queues.get(key)).ifPresent(queue -> queue.lockWaitEnded(turn));
   }
 
+  /// Shares the time for long programs, also with those of transactions.
+  public SlowLane slowLane() {
+    return shared.slowLane();
+  }
+
   /// The locks of transactions that this proposer has seen.
   public LockMonitor locks() {
     return shared.locks();

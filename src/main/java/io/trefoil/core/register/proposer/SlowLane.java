@@ -20,10 +20,10 @@ import java.util.SequencedSet;
 /// their arrival. The lane opens again when the line is empty.
 ///
 /// Work is counted by the interpreter, in estimated nanoseconds.
-final class SlowLane {
+public final class SlowLane {
 
   /// A program that needs no more work than this never waits.
-  static final long QUICK_WORK = 250_000;
+  public static final long QUICK_WORK = 250_000;
 
   /// After so much work a round starts no further program, and the lane rests.
   static final long SLICE_WORK = 10_000_000;
@@ -43,8 +43,8 @@ final class SlowLane {
 
   private static final RegisterAlarm DUE = new RegisterAlarm.SlowLaneDue();
 
-  /// The queue of a key, as the lane sees it.
-  interface Waiter {
+  /// The queue of a key, or a transaction, as the lane sees it.
+  public interface Waiter {
 
     /// Whether a client still waits for the key. If none does, the key needs no slot.
     boolean hasClients(Now now);
@@ -63,7 +63,8 @@ final class SlowLane {
   /// When the last of that work began, on the monotonic clock.
   private long workedNanos;
 
-  Place placeFor(Waiter waiter) {
+  /// A place for a waiter, which is not in line yet.
+  public Place placeFor(Waiter waiter) {
     return new Place(waiter);
   }
 
@@ -110,7 +111,7 @@ final class SlowLane {
   }
 
   /// One key's use of the lane.
-  final class Place {
+  public final class Place {
     private final Waiter waiter;
     private Access access = Access.NORMAL;
 
@@ -119,7 +120,7 @@ final class SlowLane {
     }
 
     /// Whether a round that evaluates now may run programs beyond [#QUICK_WORK].
-    boolean mayRunLong() {
+    public boolean mayRunLong() {
       return isOpen || access == Access.GRANTED;
     }
 
@@ -142,7 +143,7 @@ final class SlowLane {
     /// A round has run its programs, which uses up the key's slot if it had one.
     ///
     /// @param longWork the work of the programs that were not quick
-    void spent(long longWork, RegisterTurn turn) {
+    public void spent(long longWork, RegisterTurn turn) {
       if (access == Access.GRANTED || longWork > 0) {
         charge(longWork, turn);
       }
@@ -154,7 +155,7 @@ final class SlowLane {
     /// Joins the line, because a round has postponed batches.
     ///
     /// @param isBlocked whether the key has no other batches
-    void join(boolean isBlocked, RegisterTurn turn) {
+    public void join(boolean isBlocked, RegisterTurn turn) {
       access = isBlocked ? Access.BLOCKED : Access.NORMAL;
       line.add(this);
       if (isOpen) {

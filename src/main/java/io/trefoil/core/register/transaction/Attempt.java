@@ -15,18 +15,23 @@ import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// One attempt to run a group of transactions, by two-phase locking and a commit in one register:
 /// 1. **Lock** the first key. This is the primary lock.
 /// 2. **Lock** all other keys at once. Each of these locks names the primary lock.
-/// 3. **Decide.** Run the transactions on the records that came with the locks ([Decision]).
+/// 3. **Decide.** Run the transactions on the records that came with the locks ([Decision]). If one
+///    asks for further keys, lock these too, and run it again.
 /// 4. **Commit.** Store all writes in the primary lock, if it is still there. Answer the clients.
 /// 5. **Release** the other keys with their writes, and then the first key.
 ///
@@ -41,7 +46,12 @@ final class Attempt {
   private final TransactionId id;
   private final TransactionGroup group;
   private final Consumer<RegisterTurn> ended;
+  private final Predicate<Collection<Key>> claim;
   private final Decision decision;
+
+  /// The transactions that have not run yet.
+  private final Queue<OpenTransaction> undecided;
+
   private final OptionalLong trace;
 
   /// The locks that were granted and are not being released. The first is the primary lock.
@@ -55,12 +65,16 @@ final class Attempt {
   /// The five steps above are one task, and each release after [#giveUp] is another.
   private int openTasks = 1;
 
+  /// @param claim adds keys to the group, unless another attempt of this node has one of them
   /// @param ended runs when no step is under way any more
   Attempt(
       TransactionSteps steps,
       TransactionId id,
       TransactionGroup group,
+      Predicate<Collection<Key>> claim,
       Consumer<RegisterTurn> ended) {
+    this.claim = claim;
+    this.undecided = new ArrayDeque<>(group.members);
     this.steps = steps;
     this.id = id;
     this.group = group;
@@ -125,14 +139,57 @@ final class Attempt {
     giveUp(turn);
   }
 
+  /// Runs the next transaction, or commits if there is none.
+  private void decide(RegisterTurn turn) {
+    while (isLocking && !undecided.isEmpty()) {
+      OpenTransaction next = undecided.remove();
+      if (decision.needsRun(next, turn)) {
+        run(next, steps.context.clock().wallMillis(turn.now()), turn);
+        return;
+      }
+    }
+    commit(turn);
+  }
+
+  /// A second run sees the same time and the same locked records, so it asks for the same keys.
+  private void run(OpenTransaction transaction, long wallMillis, RegisterTurn turn) {
+    if (!isLocking || transaction.isAnswered()) {
+      decide(turn);
+      return;
+    }
+    new FunctionRun(
+            steps,
+            transaction,
+            decision.records(),
+            wallMillis,
+            (result, later) -> hasRun(transaction, result, later))
+        .proceed(turn);
+  }
+
+  private void hasRun(OpenTransaction transaction, FunctionRun.Result result, RegisterTurn turn) {
+    if (isLocking && result.needsMoreKeys()) {
+      List<Key> more =
+          transaction.keys().stream().filter(key -> !group.keys.contains(key)).toList();
+      if (claim.test(more)) {
+        new FanOut<>(
+                more,
+                () -> isLocking,
+                this::lock,
+                later -> run(transaction, result.workspace().wallMillis(), later))
+            .run(turn);
+        return;
+      }
+    } else if (isLocking) {
+      decision.add(transaction, result, turn);
+    }
+    decide(turn);
+  }
+
   /// Even results without a write need the commit, which proves that the locks were held. If no
   /// other key is written, the release of the primary lock serves as the commit.
-  private void decide(RegisterTurn turn) {
-    if (isLocking) {
-      group.members.forEach(each -> decision.run(each, turn));
-    }
+  private void commit(RegisterTurn turn) {
     Optional<Deadline> deadline = decision.deadline();
-    if (deadline.isEmpty()) {
+    if (!isLocking || deadline.isEmpty()) {
       giveUp(turn);
       taskEnded(turn);
       return;
@@ -200,6 +257,7 @@ final class Attempt {
   void giveUp(RegisterTurn turn) {
     if (isLocking) {
       isLocking = false;
+      decision.aborted();
       releaseUnchanged(turn);
     }
   }

@@ -12,7 +12,6 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Workspace;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.QuorumRead;
 import java.util.Collections;
@@ -78,9 +77,28 @@ final class ConsistentRead {
       return;
     }
     if (unchangedKeys == transaction.keys().size()) {
-      var workspace = new Workspace(records, steps.context.clock().wallMillis(turn.now()));
-      transaction.answer(Outcome.of(transaction.run(workspace), 0), turn);
-    } else if (passes < MAX_PASSES) {
+      new FunctionRun(
+              steps,
+              transaction,
+              records,
+              steps.context.clock().wallMillis(turn.now()),
+              this::hasRun)
+          .proceed(turn);
+    } else {
+      tryAgain(turn);
+    }
+  }
+
+  private void hasRun(FunctionRun.Result run, RegisterTurn turn) {
+    if (run.needsMoreKeys()) {
+      tryAgain(turn);
+    } else {
+      transaction.answer(Outcome.of(run.result(), 0), turn);
+    }
+  }
+
+  private void tryAgain(RegisterTurn turn) {
+    if (passes < MAX_PASSES) {
       begin(turn);
     } else {
       takeLocks.accept(turn);
@@ -114,7 +132,8 @@ final class ConsistentRead {
           new Observation(tally.voters().epoch(), tally.highestAccepted(), tally.removals());
       unchangedKeys += isUnchanged(observations.put(key, observation), observation) ? 1 : 0;
       Record kept =
-          record
+          tally
+              .newestRecord()
               .map(whole -> transaction.function.needsValue(key) ? whole : whole.withoutContent())
               .orElse(Record.tombstone(Version.NONE));
       records.put(key, kept);

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Runs the transactions of an [Attempt] one after the other, on the records of its locked keys. It
-/// collects their writes, and keeps their results until the commit has ended.
+/// Collects the writes of the transactions of an [Attempt], one after the other, and keeps their
+/// results until the commit has ended.
 ///
 /// A committed write must not fail at its key. So whatever could prevent it is checked here.
 final class Decision {
@@ -59,26 +59,32 @@ final class Decision {
     return readBytes;
   }
 
-  /// Runs a transaction after the earlier ones. If its writes do not fit into the decision any
-  /// more, it is left for the next attempt.
-  void run(OpenTransaction transaction, RegisterTurn turn) {
+  /// The records after the transactions that have been added.
+  Map<Key, Record> records() {
+    return records;
+  }
+
+  /// Whether a transaction must still be run: its client waits, and it is not a retry.
+  boolean needsRun(OpenTransaction transaction, RegisterTurn turn) {
     if (context.trips().isTooLate(transaction.operation.deadline(), turn.now())) {
       transaction.fail(new Outcome.Reason.TimedOut(), turn);
     }
-    if (transaction.isAnswered() || replay(transaction)) {
-      return;
+    return !transaction.isAnswered() && !replay(transaction);
+  }
+
+  /// Adds a transaction that has run on the [#records]. If its writes do not fit into the decision
+  /// any more, it is left for the next attempt.
+  void add(OpenTransaction transaction, FunctionRun.Result run, RegisterTurn turn) {
+    if (!run.result().isSuccess()) {
+      run.workspace().written().clear();
     }
-    var workspace = new Workspace(records, context.clock().wallMillis(turn.now()));
-    ChangeResult result = transaction.run(workspace);
-    if (!result.isSuccess()) {
-      workspace.written().clear();
-    }
-    obstacle(workspace.written(), turn.now()).ifPresent(reason -> transaction.fail(reason, turn));
-    long bytes = OpenTransaction.writtenBytes(workspace) + result.replyBytes();
+    obstacle(run.workspace().written(), turn.now())
+        .ifPresent(reason -> transaction.fail(reason, turn));
+    long bytes = run.writtenBytes() + run.result().replyBytes();
     if (!transaction.isAnswered()
         && (results.isEmpty() || storedBytes + bytes <= Operation.Transaction.MAX_WRITE_BYTES)) {
       storedBytes += bytes;
-      include(transaction, result, workspace);
+      include(transaction, run.result(), run.workspace());
     }
   }
 

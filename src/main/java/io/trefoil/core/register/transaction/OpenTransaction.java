@@ -1,15 +1,14 @@
 package io.trefoil.core.register.transaction;
 
-import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Workspace;
 import io.trefoil.core.register.coordinator.OpenOperation;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /// A client's transaction at its coordinator, through all its attempts.
@@ -27,6 +26,7 @@ final class OpenTransaction {
   boolean runsAlone;
 
   private final LongConsumer answered;
+  private SortedSet<Key> keys;
 
   /// @param answered receives the number when the client has its outcome
   OpenTransaction(long number, long sinceMillis, OpenOperation operation, LongConsumer answered) {
@@ -35,10 +35,27 @@ final class OpenTransaction {
     this.operation = operation;
     this.function = (Operation.Transaction) operation.request.operation();
     this.answered = answered;
+    this.keys = function.keys();
   }
 
+  /// The keys that its function has named, or has asked for so far.
   SortedSet<Key> keys() {
-    return function.keys();
+    return keys;
+  }
+
+  /// Adds keys up to the limit, and returns false if there was no room for any of them.
+  boolean addKeys(Set<Key> more) {
+    if (more.isEmpty()) {
+      return true;
+    }
+    int room = Operation.Transaction.MAX_SIZE - keys.size();
+    keys = new TreeSet<>(keys);
+    more.stream().limit(room).forEach(keys::add);
+    return room > 0;
+  }
+
+  int size() {
+    return Math.max(function.size(), keys.size());
   }
 
   /// The hash of its Idempotency-Key; 0 if it has none, or needs none because it only reads.
@@ -48,28 +65,6 @@ final class OpenTransaction {
 
   boolean isAnswered() {
     return operation.isAnswered();
-  }
-
-  /// Runs its function. The result is invalid if it exceeds a limit.
-  ChangeResult run(Workspace workspace) {
-    ChangeResult result = function.run(workspace);
-    // Versions and sums are not values, and do not count.
-    int returned =
-        result instanceof ChangeResult.Transacted(var results)
-            ? results.stream()
-                .filter(ChangeResult.Read.class::isInstance)
-                .mapToInt(ChangeResult::replyBytes)
-                .sum()
-            : 0;
-    long stored = writtenBytes(workspace) + (idempotency() == 0 ? 0 : returned);
-    boolean isTooLarge =
-        returned > Operation.Transaction.MAX_READ_BYTES
-            || stored > Operation.Transaction.MAX_WRITE_BYTES;
-    return isTooLarge ? new ChangeResult.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE) : result;
-  }
-
-  static long writtenBytes(Workspace workspace) {
-    return workspace.written().values().stream().mapToLong(Record::valueBytes).sum();
   }
 
   void answer(Outcome outcome, RegisterTurn turn) {

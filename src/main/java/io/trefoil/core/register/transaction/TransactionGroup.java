@@ -65,14 +65,14 @@ final class TransactionGroup {
     return members.size() < MAX_MEMBERS
         && !members.getFirst().runsAlone
         && !next.runsAlone
-        && size + next.function.size() <= Operation.Transaction.MAX_SIZE
+        && size + next.size() <= Operation.Transaction.MAX_SIZE
         && bytes + next.function.bytes() <= Operation.Transaction.MAX_WRITE_BYTES;
   }
 
   private void add(OpenTransaction next) {
     members.add(next);
     keys.addAll(next.keys());
-    size += next.function.size();
+    size += next.size();
     bytes += next.function.bytes();
   }
 

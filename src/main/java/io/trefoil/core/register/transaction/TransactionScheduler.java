@@ -3,12 +3,14 @@ package io.trefoil.core.register.transaction;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.coordinator.OpenOperation;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -98,7 +100,8 @@ public final class TransactionScheduler {
     var id =
         new TransactionId(
             group.members.getFirst().sinceMillis, context.self(), context.clock().number());
-    var attempt = new Attempt(steps, id, group, later -> ended(id, group, later));
+    var attempt =
+        new Attempt(steps, id, group, more -> claim(group, more), later -> ended(id, group, later));
     attempts.put(id, attempt);
     taken.addAll(group.keys);
     for (OpenTransaction each : group.members) {
@@ -106,6 +109,19 @@ public final class TransactionScheduler {
       each.operation.setAsideWhile(attempt::isHeldUp);
     }
     attempt.begin(turn);
+  }
+
+  /// Gives a running attempt more keys. If that fails, the transaction that needs them waits for
+  /// them here.
+  private boolean claim(TransactionGroup group, Collection<Key> more) {
+    boolean isFree =
+        Collections.disjoint(taken, more)
+            && group.keys.size() + more.size() <= Operation.Transaction.MAX_SIZE;
+    if (isFree) {
+      group.keys.addAll(more);
+      taken.addAll(more);
+    }
+    return isFree;
   }
 
   /// An attempt needs its keys no longer. Those of its transactions that have no answer certainly

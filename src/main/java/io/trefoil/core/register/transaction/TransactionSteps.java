@@ -14,6 +14,7 @@ import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.coordinator.OpenOperation;
 import io.trefoil.core.register.proposer.ProposerContext;
+import io.trefoil.core.register.proposer.SlowLane;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
@@ -40,6 +41,7 @@ public final class TransactionSteps {
   private static final long TIMEOUT_MILLIS = Source.EXTENSION * Request.DEFAULT_TIMEOUT_MILLIS;
 
   final ProposerContext context;
+  final SlowLane slowLane;
   private final Coordinator coordinator;
   private final Queue<Consumer<RegisterTurn>> ready = new ArrayDeque<>();
 
@@ -91,7 +93,8 @@ public final class TransactionSteps {
     }
   }
 
-  public TransactionSteps(ProposerContext context, Coordinator coordinator) {
+  public TransactionSteps(ProposerContext context, Coordinator coordinator, SlowLane slowLane) {
+    this.slowLane = slowLane;
     this.context = context;
     this.coordinator = coordinator;
   }

@@ -1,0 +1,45 @@
+package io.trefoil.resp;
+
+import io.trefoil.core.model.Key;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.KeyName;
+import io.trefoil.redis.program.KeyAccess;
+import io.trefoil.runtime.access.Grant;
+import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
+import io.trefoil.service.Caller;
+import io.trefoil.service.StoredKeys;
+import io.trefoil.service.problem.ProblemException;
+import java.util.List;
+import org.jboss.logging.Logger;
+
+/// The keys and channels that a caller's programs may use.
+record CallerKeys(Caller caller) implements KeyAccess {
+  private static final Logger LOG = Logger.getLogger(CallerKeys.class);
+
+  @Override
+  public Key locate(KeyName name, boolean toWrite) {
+    try {
+      Key key = StoredKeys.of(name.database(), name.name().array());
+      caller.require(Need.of(toWrite ? Role.WRITER : Role.READER, key.text()));
+      return key;
+    } catch (ProblemException refused) {
+      throw new CommandException(ErrorReplies.of(refused).text() + " Nothing was written.");
+    }
+  }
+
+  @Override
+  public void failed(Throwable defect) {
+    LOG.error("Commands of the Redis protocol could not be run, and changed nothing.", defect);
+  }
+
+  /// The prefixes of the channels on which the caller may publish.
+  List<Bytes> channels() {
+    return caller.grants().stream()
+        .map(Grant::prefix)
+        .filter(prefix -> caller.may(Need.of(Role.WRITER, prefix)))
+        .map(Bytes::of)
+        .toList();
+  }
+}
