@@ -94,8 +94,8 @@ end
 
 local offered = library(_G,
   "_VERSION assert error ipairs next pairs rawequal rawget rawset select type", "",
-  [[cmsgpack collectgarbage coroutine gcinfo getfenv getmetatable load loadstring newproxy os
-    setfenv setmetatable struct]])
+  [[collectgarbage coroutine gcinfo getfenv getmetatable load loadstring newproxy os
+    setfenv setmetatable]])
 
 function offered.tonumber(value, base)
   if type(value) == "string" then charge(#value / 8) end
@@ -327,6 +327,43 @@ offered.cjson.null = json_null
 function offered.cjson.encode(value) return java("encode", value) end
 
 function offered.cjson.decode(json) return java("decode", text(json, 1, "decode")) end
+
+-- MessagePack and binary structures. Java returns their results as a list with its length `n`.
+
+local function results(list)
+  charge(list.n)
+  return unpack(list, 1, list.n)
+end
+
+offered.cmsgpack, offered.struct = {}, {}
+
+function offered.cmsgpack.pack(...) return java("cmsgpack.pack", ...) end
+
+function offered.cmsgpack.unpack_limit(data, most, offset)
+  return results(java("cmsgpack.unpack", text(data, 1, "unpack"), integer(most, 2, "unpack"),
+    integer(offset or 0, 3, "unpack")))
+end
+
+local unpack_limit = offered.cmsgpack.unpack_limit
+
+function offered.cmsgpack.unpack(data) return unpack_limit(data, 0) end
+
+function offered.cmsgpack.unpack_one(data, offset) return unpack_limit(data, 1, offset) end
+
+function offered.struct.size(layout) return java("struct.size", text(layout, 1, "size")) end
+
+-- Lua converts between numbers and strings, so Java gets each value in both forms.
+function offered.struct.pack(layout, ...)
+  charge_arguments(50, ...)
+  local values = { ... }
+  for i, value in ipairs(values) do values[i] = { text(value, i + 1, "pack"), tonumber(value) } end
+  return java("struct.pack", text(layout, 1, "pack"), values)
+end
+
+function offered.struct.unpack(layout, data, first)
+  return results(java("struct.unpack", text(layout, 1, "unpack"), text(data, 2, "unpack"),
+    integer(first or 1, 3, "unpack")))
+end
 
 -- Redis
 

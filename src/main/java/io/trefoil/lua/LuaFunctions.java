@@ -1,5 +1,6 @@
 package io.trefoil.lua;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntBinaryOperator;
@@ -7,8 +8,8 @@ import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 
 /// The functions of `sandbox.lua` that are written in Java and do not touch a key: patterns, JSON,
-/// bit operations, random numbers and logging. One instance serves one script. `sandbox.lua` has
-/// already checked the types of the arguments.
+/// binary formats, bit operations, random numbers and logging. One instance serves one script.
+/// `sandbox.lua` has already checked the types of the arguments.
 public final class LuaFunctions implements Sandbox.Host {
 
   private final StepMeter meter;
@@ -39,6 +40,18 @@ public final class LuaFunctions implements Sandbox.Host {
       case "random" -> random.nextDouble();
       case "encode" -> new LuaJson(meter).encode(first);
       case "decode" -> new LuaJson(meter).decode((String) first);
+      case "cmsgpack.pack" -> new LuaMessagePack(meter).pack(arguments);
+      case "cmsgpack.unpack" ->
+          results(
+              new LuaMessagePack(meter)
+                  .unpack((String) first, bits(arguments.get(1)), bits(arguments.get(2))));
+      case "struct.size" -> new LuaStruct((String) first, meter).size();
+      case "struct.pack" ->
+          new LuaStruct((String) first, meter).pack(((LuaTable) arguments.get(1)).items());
+      case "struct.unpack" ->
+          results(
+              new LuaStruct((String) first, meter)
+                  .unpack((String) arguments.get(1), bits(arguments.get(2))));
       case "index" -> index((String) first, (String) arguments.get(1), bits(arguments.get(2)));
       case "matches" ->
           new LuaPattern((String) arguments.get(1), meter)
@@ -56,6 +69,10 @@ public final class LuaFunctions implements Sandbox.Host {
       case "ror" -> (double) Integer.rotateRight(bits(first), bits(arguments.get(1)));
       default -> throw new IllegalArgumentException("no function: " + function);
     };
+  }
+
+  private static LuaTable results(List<?> values) {
+    return new LuaTable(values, Collections.singletonMap("n", (double) values.size()));
   }
 
   /// The first position of `part` in `text` at or after the offset `from`, counted from 1 as in

@@ -30,7 +30,7 @@ public final class Sandbox {
 
   /// The maximum length of a script. Lua's compiler cannot be interrupted, and its time can grow
   /// with the square of the length.
-  public static final int MAX_SOURCE_BYTES = 16 * 1024;
+  public static final int MAX_SOURCE_BYTES = 64 * 1024;
 
   /// How much processor time a script may use in Lua itself. A million ordinary steps need about a
   /// tenth of this, so it ends only scripts with slow steps. It must stay well below the timeout of

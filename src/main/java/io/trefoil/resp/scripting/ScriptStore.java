@@ -36,7 +36,7 @@ final class ScriptStore {
   private static final int LISTS = 64;
 
   /// This many scripts of the maximum length fit into one value, even if every byte is escaped.
-  private static final int PER_LIST = 10;
+  private static final int PER_LIST = 7;
 
   private static final long TRUSTED_NANOS = 1_000_000_000;
   private static final Bytes LIST = Bytes.of("scripts");

@@ -77,9 +77,9 @@ record ScriptSteps(RespCluster cluster) {
   void limits() {
     List<String> ofOneList =
         Stream.iterate(0, i -> i + 1)
-            .map(i -> "return " + i + " ".repeat(16_000))
+            .map(i -> "return " + i + " ".repeat(65_000))
             .filter(script -> DigestUtils.sha1Hex(script).hashCode() % 64 == 0)
-            .limit(11)
+            .limit(8)
             .toList();
     try (Jedis jedis = cluster.jedis(1, RespCluster.OPERATOR)) {
       jedis.scriptFlush();

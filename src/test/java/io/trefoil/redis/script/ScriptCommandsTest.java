@@ -154,7 +154,15 @@ class ScriptCommandsTest {
         "error({})",
         "error(_G)",
         "local function f() f() end f()",
-        "cjson.decode(('['):rep(9999))"
+        "cjson.decode(('['):rep(9999))",
+        "cmsgpack.unpack(('\\145'):rep(9999))",
+        "cmsgpack.unpack('\\221\\127\\255\\255\\255')",
+        "cmsgpack.unpack('\\129\\192\\1')",
+        "cmsgpack.unpack('\\219\\255\\255\\255\\255')",
+        "struct.unpack('c99999999999', 'a')",
+        "struct.unpack('bc0', '\\255')",
+        "struct.unpack('b', 'a', -5)",
+        "struct.pack('i0', 1)"
       })
   void whatCouldLeaveTheSandboxIsAnError(String attack) {
     assertTrue(reply(eval(attack)).startsWith("-ERR "), reply(eval(attack)));
@@ -164,7 +172,7 @@ class ScriptCommandsTest {
   void onlySourceOfALimitedSizeIsCompiled() {
     assertTrue(reply(eval("\033LuaQ")).contains("unexpected symbol"));
     assertTrue(reply(eval("return " + "(".repeat(9999))).contains("too many syntax levels"));
-    assertEquals("-ERR A script has at most 16384 bytes.", reply(eval(" ".repeat(16385))));
+    assertEquals("-ERR A script has at most 65536 bytes.", reply(eval(" ".repeat(65537))));
   }
 
   /// CVE-2014-5461: the missing arguments would overwrite the table that lies behind the stack.
@@ -224,9 +232,9 @@ class ScriptCommandsTest {
 
   @Test
   void anErrorKeepsEarlierWritesAndNamesItsLine() {
-    Program.Result result = eval("#!lua\n" + WRITE + "\nlocal x = cmsgpack");
+    Program.Result result = eval("#!lua\n" + WRITE + "\nlocal x = coroutine");
     assertTrue(
-        reply(result).startsWith("-ERR user_script:3: 'cmsgpack' is not offered"), reply(result));
+        reply(result).startsWith("-ERR user_script:3: 'coroutine' is not offered"), reply(result));
     assertEquals(1, result.writes().size());
   }
 
