@@ -12,7 +12,8 @@ public enum CommandGroup {
   SET,
   SORTED_SET,
   TRANSACTION,
-  SCRIPT;
+  SCRIPT,
+  PUBSUB;
 
   /// A command on one key that never writes. Its function gets the arguments after the key.
   public CommandSpec reads(String name, int arity, BiFunction<Slot, Arguments, Reply> function) {

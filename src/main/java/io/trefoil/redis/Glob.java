@@ -45,6 +45,11 @@ public final class Glob {
     }
   }
 
+  /// About its memory, in bytes.
+  public int bytes() {
+    return advances.length * (20 + Long.BYTES * stars.length);
+  }
+
   /// What every match begins with.
   public Bytes prefix() {
     return Bytes.of(prefix.toByteArray());

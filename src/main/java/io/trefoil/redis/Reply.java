@@ -58,6 +58,12 @@ public sealed interface Reply {
   /// @param items first, second, first, second
   record Pairs(List<? extends Reply> items) implements Reply {}
 
+  /// A message or a confirmation of pub/sub; in RESP2 an array.
+  record Push(List<? extends Reply> items) implements Reply {}
+
+  /// Several replies to one command.
+  record Several(List<? extends Reply> items) implements Reply {}
+
   /// Text for people; in RESP2 a byte string.
   record Verbatim(String text) implements Reply {}
 

@@ -58,6 +58,8 @@ public final class ReplyEncoder {
       case Reply.Verbatim(String text) when isResp3 -> bulk('=', Bytes.of("txt:" + text));
       case Reply.Verbatim(String text) -> write(Reply.of(text));
       case Reply.Array(var items) -> all("*" + items.size(), items);
+      case Reply.Push(var items) -> all((isResp3 ? ">" : "*") + items.size(), items);
+      case Reply.Several(var items) -> items.forEach(this::write);
       case Reply.SetOf(var items) -> all((isResp3 ? "~" : "*") + items.size(), items);
       case Reply.MapOf(var items) ->
           all(isResp3 ? "%" + items.size() / 2 : "*" + items.size(), items);

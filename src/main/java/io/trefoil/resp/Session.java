@@ -1,5 +1,6 @@
 package io.trefoil.resp;
 
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
@@ -10,15 +11,22 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandSpec;
 import io.trefoil.redis.Publication;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramCodec;
+import io.trefoil.resp.channel.Delivery;
+import io.trefoil.resp.channel.Sentinel;
+import io.trefoil.resp.channel.Subscriptions;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.view.Readiness;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.net.SocketAddress;
 import java.util.LinkedHashMap;
@@ -26,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What the client of one connection has set up, and its way to the keys. Use it on the event loop
@@ -38,6 +47,8 @@ public final class Session {
   private final long id;
   private final Caller.Origin origin;
   private final ScheduledExecutorService loop;
+  private final Subscriptions subscriptions;
+  private Consumer<Delivery> receiver;
 
   /// Null while the client may do nothing.
   private Caller caller;
@@ -60,6 +71,7 @@ public final class Session {
   public Session(
       SessionServices services, long id, SocketAddress from, ScheduledExecutorService loop) {
     this.loop = loop;
+    this.subscriptions = new Subscriptions(services.broker(), each -> receiver.accept(each));
     this.services = services;
     this.id = id;
     this.origin = new Caller.Origin(from, () -> "RESP " + command);
@@ -68,6 +80,7 @@ public final class Session {
 
   /// Forgets all that the client has set up.
   public void reset() {
+    subscriptions.clear();
     endTransaction();
     token = null;
     caller = services.anonymous(origin).orElse(null);
@@ -246,7 +259,66 @@ public final class Session {
   /// Sends the messages that a script has published, in their order. It never fails, because the
   /// script has taken effect.
   public Uni<Void> publish(List<Publication> messages) {
-    return Uni.createFrom().voidItem();
+    return Multi.createFrom()
+        .iterable(messages)
+        .onItem()
+        .transformToUni(
+            each ->
+                services
+                    .node()
+                    .broadcast(ProgramCodec.encode(each.words()))
+                    .onFailure()
+                    .recoverWithNull())
+        .merge()
+        .onItem()
+        .ignoreAsUni();
+  }
+
+  /// Sends a command to all nodes, and gives the answers of those that have a Redis port.
+  public Uni<List<List<Bytes>>> broadcast(List<Bytes> words) {
+    requireServing();
+    return keys()
+        .broadcast(caller(), ProgramCodec.encode(words))
+        .map(
+            result ->
+                result.answers().stream()
+                    .map(ProgramCodec::words)
+                    .filter(part -> !part.isEmpty())
+                    .toList());
+  }
+
+  /// Throws a [ProblemException] if this node is not in touch with its cluster.
+  public void requireServing() {
+    Readiness readiness = services.node().readiness();
+    if (!readiness.canServe()) {
+      throw new ProblemException(
+          Problem.of(ProblemKind.NOT_READY, readiness.reason() + " Nothing was done."));
+    }
+  }
+
+  /// What the client has subscribed to.
+  public Subscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  /// Sets who gets the messages of its subscriptions, on any thread.
+  public void onMessage(Consumer<Delivery> connection) {
+    receiver = connection;
+  }
+
+  /// Whether the client is a subscriber in RESP2, where it may send only a few commands.
+  public boolean isOnlyListening() {
+    return protocol == 2 && !subscriptions.isEmpty();
+  }
+
+  /// Whether the client still has a right. Unlike a command, this does not check its token again.
+  public boolean may(Need need) {
+    return caller != null && caller.isCurrent() && caller.may(need);
+  }
+
+  /// Finds the node that clients of Sentinel should use.
+  public Sentinel sentinel() {
+    return services.sentinel();
   }
 
   /// Executes an operation. Fails with a [ProblemException] if it is invalid, was not done, or its

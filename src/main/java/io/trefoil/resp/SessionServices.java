@@ -3,6 +3,9 @@ package io.trefoil.resp;
 import io.quarkus.oidc.AccessTokenCredential;
 import io.quarkus.oidc.TenantIdentityProvider;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.resp.channel.Broker;
+import io.trefoil.resp.channel.Sentinel;
+import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
@@ -14,7 +17,7 @@ import io.trefoil.service.KeyService;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 
-/// What all sessions share. HTTP uses the same objects.
+/// What all sessions share.
 @Singleton
 public record SessionServices(
     KeyService keys,
@@ -23,7 +26,10 @@ public record SessionServices(
     TrefoilSettings settings,
     Authenticator tokens,
     TenantIdentityProvider provider,
-    AccessLog log) {
+    AccessLog log,
+    NodeFacade node,
+    Broker broker,
+    Sentinel sentinel) {
 
   /// The caller with a token. A node without tokens ignores it.
   Uni<Caller> identify(String token, Caller.Origin origin) {

@@ -3,6 +3,7 @@ package io.trefoil.runtime;
 import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
@@ -68,6 +69,9 @@ public sealed interface NodeCall {
       io.vertx.core.Context context,
       Consumer<WatchEvent> watcher)
       implements NodeCall {}
+
+  /// Send a request to all members; the answer is a `BroadcastResult`.
+  record Broadcast(Value request) implements NodeCall {}
 
   /// End a watch; the answer is its number.
   record Unwatch(long number) implements NodeCall {}

@@ -7,8 +7,10 @@ import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation.Get;
@@ -37,6 +39,7 @@ import io.vertx.core.eventbus.MessageProducer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.impl.VertxInternal;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -48,6 +51,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /// The node in this process, as the REST API, the health checks and the command line see it. Calls
 /// travel over the local event bus to the event loop that hosts the node; nothing here blocks.
@@ -60,6 +64,9 @@ public class NodeFacade {
   /// The event-bus address at which the node answers a [NodeCall].
   public static final String ADDRESS = "trefoil.node";
 
+  /// Follows the node's address in the address at which broadcasts are answered.
+  public static final String BROADCASTS = ".broadcasts";
+
   /// How many listings a node works on at once.
   public static final int MAX_LISTINGS = ListRequest.MAX_CONCURRENT;
 
@@ -69,6 +76,9 @@ public class NodeFacade {
 
   /// How long to wait for one answer on whether a member may stop.
   private static final long ANSWER_MILLIS = 2_000;
+
+  /// How long a broadcast may wait behind earlier ones.
+  private static final long BROADCAST_MILLIS = 30_000;
 
   /// How many keys of a listing are read together.
   private static final int READ_TOGETHER = 16;
@@ -240,6 +250,27 @@ public class NodeFacade {
         Long.class);
   }
 
+  /// Sends a request to all members, and collects their answers. Requests from one thread arrive in
+  /// the order in which their results are subscribed to. Fails if this node cannot be asked.
+  public Uni<BroadcastResult> broadcast(Value request) {
+    return call(new NodeCall.Broadcast(request), BROADCAST_MILLIS, BroadcastResult.class);
+  }
+
+  /// Sets what answers the broadcasts that arrive here. It runs on a worker thread, for one request
+  /// after the other. Without it, or if it throws, the answer has no bytes.
+  public void answerBroadcasts(UnaryOperator<Value> receiver) {
+    var inOrder = ((VertxInternal) vertx).createEventLoopContext();
+    vertx
+        .eventBus()
+        .<List<Value>>localConsumer(
+            address + BROADCASTS,
+            heard ->
+                inOrder
+                    .executeBlocking(() -> heard.body().stream().map(receiver).toList())
+                    .onSuccess(answers -> heard.reply(answers, ReferenceCodec.options()))
+                    .onFailure(failure -> heard.fail(0, failure.toString())));
+  }
+
   /// Whether a text is a position that a node has told a watcher.
   public static boolean isWatchPosition(String text) {
     return WatchPosition.parse(text).isPresent();
@@ -362,6 +393,11 @@ public class NodeFacade {
   /// The operator's name for the node.
   public String name() {
     return status.name();
+  }
+
+  /// The host that the node advertises to its peers.
+  public String host() {
+    return status.host();
   }
 
   /// The epoch of the node's cluster map; 0 while it has none.

@@ -21,6 +21,7 @@ public class NodeStatus {
   private final LongSupplier nanos;
   private volatile NodeId id = NodeId.NONE;
   private volatile String name = "";
+  private volatile String host = "";
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean draining;
@@ -75,6 +76,16 @@ public class NodeStatus {
   /// Why the node stopped for good, as a message; empty while it has not.
   public Optional<String> failure() {
     return failure;
+  }
+
+  /// The host that the node advertises; empty until its sockets are bound.
+  String host() {
+    return host;
+  }
+
+  /// Sets the host that the node advertises.
+  public void setHost(String advertised) {
+    host = advertised;
   }
 
   /// Sets the operator's name for the node.

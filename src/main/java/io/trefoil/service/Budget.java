@@ -92,7 +92,8 @@ public final class Budget {
     return used;
   }
 
-  long capacity() {
+  /// How much all clients may hold.
+  public long capacity() {
     return capacity;
   }
 

@@ -6,7 +6,9 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
@@ -180,6 +182,12 @@ public class KeyService {
     var transaction = (Operation.Transaction) request.operation();
     transaction.keys().forEach(key -> caller.require(Need.of(Role.READER, visible(key))));
     return admit(caller, request, Math.max(commands, transaction.size()), true);
+  }
+
+  /// Sends a request to all nodes, at the caller's rate. The caller's rights for its content must
+  /// have been checked.
+  public Uni<BroadcastResult> broadcast(Caller caller, Value request) {
+    return atRate(caller, () -> node.broadcast(request));
   }
 
   /// The maximum number of commands to combine in one operation. With more, the rate limit would

@@ -55,6 +55,7 @@ class PackageRulesTest {
       core.listing       : core.model core.operation core.machine core.clock core.ring core.register
       core.snapshot      : core.model core.operation core.machine core.clock core.ring core.register
       core.watch         : core.model core.operation core.machine core.clock core.ring core.register
+      core.broadcast     : core.model core.operation core.machine core.register core.map
       core.node          : core
       wire               : core
       lua                :
@@ -67,7 +68,7 @@ class PackageRulesTest {
       api                : core.model core.operation runtime service
       resp               : core.model core.operation redis runtime service
       client             :
-      cli                : client files core.model core.operation core.ring runtime simulation
+      cli                : client files core.model core.operation core.ring redis runtime service simulation
       """
           .lines()
           .toList();
@@ -81,7 +82,7 @@ class PackageRulesTest {
   /// A package that only its machine may use.
   private static final Pattern INSIDE =
       Pattern.compile(
-          "(core\\.(?:membership|map|register|stabilization|listing|watch|snapshot))\\.(?!protocol$).+");
+          "(core\\.(?:membership|map|register|stabilization|listing|watch|snapshot|broadcast))\\.(?!protocol$).+");
 
   static List<String> table() {
     return TABLE;
@@ -152,7 +153,16 @@ class PackageRulesTest {
   /// A machine's main class and its protocol are for everybody, its other packages only for itself.
   @ParameterizedTest
   @ValueSource(
-      strings = {"membership", "map", "register", "stabilization", "listing", "watch", "snapshot"})
+      strings = {
+        "membership",
+        "map",
+        "register",
+        "stabilization",
+        "listing",
+        "watch",
+        "snapshot",
+        "broadcast"
+      })
   void outsideAMachineOnlyItsDoorAndItsProtocolAreVisible(String machine) {
     String door = "io.trefoil.core." + machine;
     noClasses()
@@ -202,7 +212,15 @@ class PackageRulesTest {
   @Test
   void aMachineStandsAloneAtItsDoor() {
     for (String machine :
-        List.of("membership", "map", "register", "stabilization", "listing", "watch", "snapshot")) {
+        List.of(
+            "membership",
+            "map",
+            "register",
+            "stabilization",
+            "listing",
+            "watch",
+            "snapshot",
+            "broadcast")) {
       List<String> door =
           topLevel()
               .filter(t -> t.getPackageName().equals("io.trefoil.core." + machine))

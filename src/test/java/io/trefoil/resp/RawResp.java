@@ -85,7 +85,7 @@ public final class RawResp implements AutoCloseable {
       line.append((char) next);
     }
     String head = line.toString().strip();
-    if ("$=*~%".indexOf(head.charAt(0)) < 0) {
+    if ("$=*~%>".indexOf(head.charAt(0)) < 0) {
       return head;
     }
     int count = Integer.parseInt(head.substring(1));
@@ -94,6 +94,7 @@ public final class RawResp implements AutoCloseable {
     }
     return switch (head.charAt(0)) {
       case '$', '=' -> new String(in.readNBytes(count + 2), 0, count, ISO_8859_1);
+      case '>' -> ">" + read(count);
       case '%' -> "%" + read(2 * count);
       default -> read(count).toString();
     };

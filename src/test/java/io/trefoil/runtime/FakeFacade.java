@@ -11,11 +11,13 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.SnapshotId;
 import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Inspect;
@@ -54,6 +56,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// A fake node that keeps its data in one map, under a lock. It is linearizable by construction, so
 /// that every error a test finds is in the HTTP layer. Outcomes that a healthy map cannot have are
@@ -76,6 +79,7 @@ public class FakeFacade extends NodeFacade {
   private final Queue<Outcome> script = new ArrayDeque<>();
   private final List<Request> requests = new ArrayList<>();
   private long draws;
+  private volatile UnaryOperator<Value> receiver;
   private final Queue<CommandResult> results = new ArrayDeque<>();
   private final List<String> commands = new ArrayList<>();
   private RingView ring = RingView.NONE;
@@ -185,6 +189,21 @@ public class FakeFacade extends NodeFacade {
   @Override
   public Uni<List<Outcome>> executeAll(List<Request> all, Source source) {
     return Uni.createFrom().item(() -> all.stream().map(this::answer).toList());
+  }
+
+  @Override
+  public void answerBroadcasts(UnaryOperator<Value> answering) {
+    receiver = answering;
+  }
+
+  @Override
+  public Uni<BroadcastResult> broadcast(Value request) {
+    return Uni.createFrom().item(() -> new BroadcastResult(List.of(receiver.apply(request)), true));
+  }
+
+  @Override
+  public String host() {
+    return "127.0.0.1";
   }
 
   @Override

@@ -73,7 +73,16 @@ class DatabaseCommandsTest {
             settings, log, new IdentityProvider(null, settings, ConfigProvider.getConfig()));
     var services =
         new SessionServices(
-            service, memory, new Computations(vertx, memory), settings, tokens, null, log);
+            service,
+            memory,
+            new Computations(vertx, memory),
+            settings,
+            tokens,
+            null,
+            log,
+            null,
+            null,
+            null);
     session =
         new Session(
             services,

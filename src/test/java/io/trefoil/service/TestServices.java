@@ -4,6 +4,8 @@ import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.trefoil.resp.SessionServices;
+import io.trefoil.resp.channel.Broker;
+import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
@@ -35,6 +37,7 @@ public final class TestServices {
         new Authenticator(
             settings, log, new IdentityProvider(null, settings, ConfigProvider.getConfig()));
     tokens.start(null, vertx);
+    var broker = new Broker(memory);
     return new SessionServices(
         new KeyService(node, vertx, memory, settings),
         memory,
@@ -42,6 +45,9 @@ public final class TestServices {
         settings,
         tokens,
         null,
-        log);
+        log,
+        node,
+        broker,
+        new Sentinel(node, broker));
   }
 }

@@ -12,6 +12,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Message.OfBroadcast;
 import io.trefoil.core.node.Message.OfListing;
 import io.trefoil.core.node.Message.OfMap;
 import io.trefoil.core.node.Message.OfMembership;
@@ -126,7 +127,7 @@ class GeneratedCodeTest {
     Envelope envelope = messages.nextEnvelope(CLUSTER);
     return switch (envelope.message()) {
       case OfRegister _, OfStabilization _, OfListing _, OfSnapshot _, OfWatch _ -> envelope;
-      case OfMembership _, OfMap _, OfReport _ -> aboutKeys(messages);
+      case OfMembership _, OfMap _, OfReport _, OfBroadcast _ -> aboutKeys(messages);
     };
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.wire;
 
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
@@ -22,6 +23,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
@@ -113,6 +115,12 @@ public final class RandomMessages {
           case Message.OfReport(ReportMessage.PathReply _) ->
               new Message.OfSnapshot(new SnapshotMessage.Pause(values.bits(), values.count(0)));
           case Message.OfSnapshot(SnapshotMessage.Gone _) ->
+              new Message.OfBroadcast(
+                  new BroadcastMessage.Requests(
+                      values.count(0), values.count(0), List.of(Value.of(new byte[3]))));
+          case Message.OfBroadcast(BroadcastMessage.Requests(long run, long batch, var items)) ->
+              new Message.OfBroadcast(new BroadcastMessage.Answers(run, batch, items));
+          case Message.OfBroadcast(BroadcastMessage.Answers _) ->
               new Message.OfRegister(new RegisterMessage.Accepted(roundId()));
           case Message.OfSnapshot(var snapshot) -> new Message.OfSnapshot(after(snapshot));
         };

@@ -10,6 +10,8 @@ import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.cli.load.redis.RedisAddress;
+import io.trefoil.cli.load.redis.RedisExport;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
@@ -21,11 +23,13 @@ import io.trefoil.files.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +45,7 @@ import picocli.CommandLine.Parameters;
 /// `trefoil load`: writes the records of a file into the cluster, and can compare them afterwards.
 @Command(
     name = "load",
-    header = "Write the records of a file.",
+    header = "Write the records of a file, or copy a running Redis.",
     description =
         "Each line of the file is a key, a tab, and the value. What 'trefoil list --values'"
             + " prints can be read too, and exports of Consul and etcd."
@@ -55,6 +59,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil load packages.tsv.gz -e localhost:8080,localhost:8081 --clients 16 --verify",
       "  trefoil load packages.tsv -e localhost:8082 --verify-only",
       "  generate | trefoil load - --verify",
+      "  trefoil load redis://old-host:6379 --verify",
       "  consul kv export | trefoil load - --format consul"
     })
 public final class LoadCommand extends ResultCommand {
@@ -65,7 +70,9 @@ public final class LoadCommand extends ResultCommand {
 
   @Parameters(
       paramLabel = "FILE",
-      description = "A file of records; see --format. Use - for standard input.")
+      description =
+          "A file of records; see --format. Use - for standard input, and"
+              + " redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] for a Redis or Valkey.")
   private Path file;
 
   @Option(
@@ -151,11 +158,16 @@ public final class LoadCommand extends ResultCommand {
   /// Whether the cluster is lost: a record has failed, and no other has succeeded for too long.
   private volatile boolean isStalled;
 
+  /// What a Redis has that cannot be carried over.
+  private List<String> leftOut = List.of();
+
   @Override
   protected void run() throws InterruptedException {
     check();
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds))) {
-      setExitCode((isPipe() ? runOnCopy(client) : run(file, client)).code());
+      setExitCode(
+          (isRedis() ? runOnRedis(client) : isPipe() ? runOnCopy(client) : run(file, client))
+              .code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(e));
     }
@@ -165,7 +177,29 @@ public final class LoadCommand extends ResultCommand {
     return file.equals(STANDARD_INPUT) || !Files.isRegularFile(file);
   }
 
+  private boolean isRedis() {
+    return RedisAddress.isOne(file.toString());
+  }
+
+  /// Reads the server into a file first, so that the verification has the same records.
+  private ExitCode runOnRedis(Trefoil client) throws IOException, InterruptedException {
+    var address =
+        RedisAddress.parse(file.toString(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
+    Path copy = temporaryFile();
+    try (Writer lines = Files.newBufferedWriter(copy, StandardOpenOption.WRITE)) {
+      leftOut = RedisExport.run(address, lines, console);
+      lines.flush();
+      ExitCode code = run(copy, client);
+      return code == ExitCode.OK && !leftOut.isEmpty() ? ExitCode.REFUSED : code;
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+  }
+
   private void check() {
+    if (isRedis() && format != FileFormat.TSV) {
+      throw new CommandFailedException(ExitCode.USAGE, "--format is only for files");
+    }
     if (isSame(acknowledged, file) || isSame(acknowledged, only)) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--acknowledged would replace " + acknowledged + ", which is read");
@@ -203,7 +237,7 @@ public final class LoadCommand extends ResultCommand {
   /// filled in place: a file that replaced it would not have its owner-only permissions.
   private ExitCode runOnCopy(Trefoil client) throws IOException, InterruptedException {
     Path copy = temporaryFile();
-    copy.toFile().deleteOnExit();
+
     try (InputStream in = file.equals(STANDARD_INPUT) ? console.in() : Files.newInputStream(file)) {
       if (fill(copy, in) == 0) {
         throw empty(file.equals(STANDARD_INPUT) ? "standard input" : file.toString());
@@ -216,7 +250,9 @@ public final class LoadCommand extends ResultCommand {
 
   private static Path temporaryFile() throws IOException {
     try {
-      return Files.createTempFile("records", ".tsv", OwnerOnly.FILE);
+      Path copy = Files.createTempFile("records", ".tsv", OwnerOnly.FILE);
+      copy.toFile().deleteOnExit();
+      return copy;
     } catch (IOException e) {
       throw notCopied(e);
     }
@@ -389,9 +425,11 @@ public final class LoadCommand extends ResultCommand {
     if (isJson()) {
       ObjectNode json = document();
       reports.forEach((participle, report) -> json.set(participle, report.json(participle)));
+      leftOut.forEach(each -> json.withArray("notCopied").add(each));
       console.json(json);
     } else {
       reports.forEach((participle, report) -> report.lines(participle).forEach(console::print));
+      leftOut.forEach(each -> console.print("not copied: " + each));
     }
   }
 }

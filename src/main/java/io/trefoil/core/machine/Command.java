@@ -1,19 +1,21 @@
 package io.trefoil.core.machine;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.WatchedKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A request to this node that is not an operation on keys: an admin command, a survey, or the
-/// start or end of a watch.
+/// A request to this node that is not an operation on keys: an admin command, a survey, a
+/// broadcast, or the start or end of a watch.
 ///
 /// The answer is an [Event] with the command's number:
 /// - An admin command gets one [Event.CommandAnswered].
 /// - A [Survey] gets one [Event.Surveyed], or an [Event.CommandAnswered] with a refusal if the
 ///   steward does not answer in time.
 /// - A [Watch] gets any number of [Event.OfWatch]. [Unwatch] gets no answer.
+/// - A [Broadcast] gets one [Event.BroadcastEnded].
 public sealed interface Command {
 
   /// The number of the command, unique on this node.
@@ -74,6 +76,17 @@ public sealed interface Command {
   ///
   /// @param number the number of the watch
   record Unwatch(long number) implements Command {}
+
+  /// A command for the broadcast machine.
+  sealed interface OfBroadcast extends Command {}
+
+  /// Sends a request to the hosts of all members, including this one.
+  ///
+  /// @param number higher than that of all earlier broadcasts of this run
+  record Broadcast(long number, Value request) implements OfBroadcast {}
+
+  /// Answers the [Event.BroadcastsHeard] with this number and sender.
+  record AnswerBroadcasts(long number, NodeId sender, List<Value> answers) implements OfBroadcast {}
 
   /// Replaces a council that has lost its majority for good by its remaining members.
   ///

@@ -9,8 +9,10 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.ReportMessage;
+import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.core.operation.WatchEvent;
 import java.util.List;
 import java.util.Optional;
@@ -166,4 +168,14 @@ public sealed interface Event {
   /// @param skewMillis the local wall clock minus the cluster's time; 0 when the clock is right
   ///   again
   record ClockSkewed(long skewMillis) implements Event {}
+
+  /// An event of the broadcast machine.
+  sealed interface OfBroadcast extends Event {}
+
+  /// Requests have arrived. The host must give a [Command.AnswerBroadcasts] with an answer for
+  /// each.
+  record BroadcastsHeard(long number, NodeId sender, List<Value> requests) implements OfBroadcast {}
+
+  /// All nodes have answered a [Command.Broadcast], or are silent.
+  record BroadcastEnded(long number, BroadcastResult result) implements OfBroadcast {}
 }

@@ -379,6 +379,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           Notice.Stopped _,
           Notice.Restarting _,
           Notice.Commanded(Command.Watch _),
+          Notice.Commanded(Command.OfBroadcast _),
           Notice.Commanded(Command.Unwatch _) -> {
         // Nothing changes about the map in force.
       }

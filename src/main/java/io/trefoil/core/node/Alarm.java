@@ -1,5 +1,6 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.membership.protocol.MembershipAlarm;
@@ -67,6 +68,9 @@ public sealed interface Alarm {
       return hash(alarm);
     }
   }
+
+  /// An alarm of the broadcast machine.
+  record OfBroadcast(BroadcastAlarm alarm) implements Alarm {}
 
   /// Includes the alarm's class in its hash. Records without fields all have the hash 0, so they
   /// would collide in the host's table of alarms, and make every lookup a linear search.

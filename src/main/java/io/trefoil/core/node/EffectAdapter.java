@@ -1,5 +1,7 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.machine.Effect;
@@ -77,6 +79,9 @@ record EffectAdapter<M, A, W>(
           Alarm.OfSnapshot::new,
           Write.OfSnapshot::new,
           RequestOwner.SNAPSHOT::outer);
+
+  static final EffectAdapter<BroadcastMessage, BroadcastAlarm, Void> BROADCASTS =
+      new EffectAdapter<>(Message.OfBroadcast::new, Alarm.OfBroadcast::new);
 
   /// For a machine that writes nothing and reads nothing.
   private EffectAdapter(Function<M, Message> messages, Function<A, Alarm> alarms) {

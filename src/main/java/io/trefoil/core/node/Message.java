@@ -1,5 +1,6 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.membership.protocol.MembershipMessage;
@@ -18,7 +19,7 @@ public sealed interface Message {
     return switch (this) {
       case OfRegister(var inner) -> inner instanceof RegisterMessage.Answer;
       case OfStabilization _, OfListing _, OfWatch _ -> true;
-      case OfMembership _, OfMap _, OfSnapshot _, OfReport _ -> false;
+      case OfMembership _, OfMap _, OfSnapshot _, OfBroadcast _, OfReport _ -> false;
     };
   }
 
@@ -45,4 +46,7 @@ public sealed interface Message {
 
   /// Statistics and timelines for people. Only the hosts send and receive these; no machine does.
   record OfReport(ReportMessage message) implements Message {}
+
+  /// A message of a broadcast.
+  record OfBroadcast(BroadcastMessage message) implements Message {}
 }

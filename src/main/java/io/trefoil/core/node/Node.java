@@ -1,5 +1,8 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.broadcast.BroadcastMachine;
+import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.listing.ListingMachine;
 import io.trefoil.core.listing.protocol.ListingAlarm;
@@ -64,10 +67,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// One node of the store, composed of seven machines: membership, map, registers, stabilization,
-/// listings, watches and snapshots. It routes messages, alarms and the request ids of the disk to
-/// the right machine, adds the packet header to outgoing messages, and passes notices from one
-/// machine to the others.
+/// One node of the store, composed of eight machines: membership, map, registers, stabilization,
+/// listings, watches, snapshots and broadcasts. It routes messages, alarms and the request ids of
+/// the disk to the right machine, adds the packet header to outgoing messages, and passes notices
+/// from one machine to the others.
 ///
 /// An event loop hosts it in production, and a simulated world in tests. It behaves the same in
 /// both.
@@ -95,6 +98,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final WatchMachine watches;
   private final ListingMachine listings;
   private final SnapshotMachine snapshots;
+  private final BroadcastMachine broadcasts;
 
   /// The messages that wait for the end of a snapshot's pause. To the other machines, the pause
   /// looks like a slow network.
@@ -163,6 +167,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
     recoveredState.saved().ifPresent(stabilizer::restore);
     this.listings = new ListingMachine(chance.ownRun(), directory, registers, clock, rules);
+    this.broadcasts = new BroadcastMachine(self.id(), chance.ownRun(), directory, this::map);
     this.snapshots =
         new SnapshotMachine(self.id(), chance.ownRun(), directory, registers, clock, rules);
     this.watches =
@@ -351,6 +356,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           toListings(new Input.Asked<>(number, request), turn);
       case Input.Asked(long number, Request request, var source) ->
           toRegisters(new Input.Asked<>(number, request, source), turn);
+      case Input.Told(Notice.Commanded(Command.OfBroadcast command)) ->
+          toBroadcasts(new Input.Told<>(new Notice.Commanded(command)), turn);
       case Input.Told(Notice notice) ->
           refusalOf(notice).ifPresentOrElse(turn::announce, () -> told(notice, turn));
     }
@@ -363,7 +370,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       return Optional.empty();
     }
     return switch (command) {
-      case Command.Survey _, Command.Unwatch _ -> Optional.empty();
+      case Command.Survey _, Command.Unwatch _, Command.OfBroadcast _ -> Optional.empty();
       case Command.Watch _ ->
           refusal()
               .map(why -> new Event.OfWatch(List.of(command.number()), new WatchEvent.Failed(why)));
@@ -425,6 +432,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Message.OfRegister(var inner) -> toRegisters(new Input.Heard<>(from, inner), turn);
       case Message.OfStabilization(var inner) -> toStabilizer(new Input.Heard<>(from, inner), turn);
       case Message.OfListing(var inner) -> toListings(new Input.Heard<>(from, inner), turn);
+      case Message.OfBroadcast(var inner) -> toBroadcasts(new Input.Heard<>(from, inner), turn);
       case Message.OfSnapshot(var inner) -> toSnapshots(new Input.Heard<>(from, inner), turn);
       case Message.OfWatch _ when refusal().isPresent() -> {
         // A watch that was requested before the refusal must not begin or go on.
@@ -441,6 +449,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Alarm.OfRegister(var inner) -> toRegisters(new Input.Fired<>(inner, late), turn);
       case Alarm.OfStabilization(var inner) -> toStabilizer(new Input.Fired<>(inner, late), turn);
       case Alarm.OfListing(var inner) -> toListings(new Input.Fired<>(inner, late), turn);
+      case Alarm.OfBroadcast(var inner) -> toBroadcasts(new Input.Fired<>(inner, late), turn);
       case Alarm.OfSnapshot(var inner) -> toSnapshots(new Input.Fired<>(inner, late), turn);
       case Alarm.OfWatch(var inner) -> toWatches(new Input.Fired<>(inner, late), turn);
     }
@@ -515,6 +524,10 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   private void toWatches(Input<WatchMessage, WatchAlarm> input, NodeTurn turn) {
     watches.on(input, turn.now, EffectAdapter.WATCHES.to(turn));
+  }
+
+  private void toBroadcasts(Input<BroadcastMessage, BroadcastAlarm> input, NodeTurn turn) {
+    broadcasts.on(input, turn.now, EffectAdapter.BROADCASTS.to(turn));
   }
 
   private void toSnapshots(Input<SnapshotMessage, SnapshotAlarm> input, NodeTurn turn) {

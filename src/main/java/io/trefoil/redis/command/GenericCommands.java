@@ -84,6 +84,10 @@ public final class GenericCommands {
 
   private static int database(Arguments arguments) {
     long index = arguments.nextLong();
+    if (index != (int) index) {
+      throw new CommandException(
+          "ERR value is out of range, value must between -2147483648 and 2147483647");
+    }
     if (index < 0 || index >= KeyName.DATABASES) {
       throw new CommandException("ERR DB index is out of range");
     }

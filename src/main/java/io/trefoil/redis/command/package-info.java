@@ -1,2 +1,2 @@
-/// The commands on one key, one class for each group.
+/// The commands on keys, one class for each group.
 package io.trefoil.redis.command;

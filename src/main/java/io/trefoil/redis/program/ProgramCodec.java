@@ -57,6 +57,16 @@ public final class ProgramCodec {
     return Value.of(proto.build().toByteArray());
   }
 
+  /// Any words, such as a request or an answer of a broadcast.
+  public static Value encode(List<Bytes> words) {
+    return Value.of(wrap(words).toByteArray());
+  }
+
+  /// Decodes words.
+  public static List<Bytes> words(Value encoded) {
+    return copy(parse(RedisProto.ByteStrings.parser(), encoded.bytes()).getItemsList());
+  }
+
   /// Decodes a program.
   public static OnKey program(byte[] bytes) {
     var proto = parse(RedisProto.RedisProgram.parser(), bytes);

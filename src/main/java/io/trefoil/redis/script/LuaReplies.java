@@ -45,7 +45,7 @@ record LuaReplies(boolean isResp3) {
       case Reply.SetOf(var items) -> isResp3 ? LuaTable.of("set", keyed(items, 1)) : list(items);
       case Reply.MapOf(var items) -> isResp3 ? LuaTable.of("map", keyed(items, 2)) : list(items);
       case Reply.Pairs(var items) -> isResp3 ? pairs(items) : list(items);
-      case Reply.Bool _, Reply.Verbatim _, Reply.Encoded _ ->
+      case Reply.Bool _, Reply.Verbatim _, Reply.Encoded _, Reply.Push _, Reply.Several _ ->
           throw new IllegalArgumentException("no command on a key replies with " + reply);
     };
   }

@@ -1,2 +1,2 @@
-/// EVAL: Lua scripts as commands on one key, with the conversions and errors of Redis.
+/// EVAL: Lua scripts as commands, with the conversions and errors of Redis.
 package io.trefoil.redis.script;

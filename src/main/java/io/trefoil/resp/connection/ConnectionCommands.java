@@ -40,7 +40,7 @@ public final class ConnectionCommands {
         PortCommand.of("AUTH", -2, CONNECTION, ConnectionCommands::auth).inMulti(InMulti.REFUSED),
         PortCommand.local("SELECT", 2, CONNECTION, ConnectionCommands::select)
             .inMulti(InMulti.REFUSED),
-        PortCommand.local("PING", -1, CONNECTION, (_, words) -> ping(words)),
+        PortCommand.local("PING", -1, CONNECTION, ConnectionCommands::ping),
         PortCommand.local("ECHO", 2, CONNECTION, (_, words) -> Reply.of(words.get(1))),
         PortCommand.local("CLIENT", -2, CONNECTION, ConnectionCommands::client),
         PortCommand.local("QUIT", -1, CONNECTION, (session, _) -> quit(session))
@@ -123,9 +123,12 @@ public final class ConnectionCommands {
     return Reply.OK;
   }
 
-  private static Reply ping(List<Bytes> words) {
+  private static Reply ping(Session session, List<Bytes> words) {
     if (words.size() > 2) {
       throw CommandException.arity("ping");
+    }
+    if (session.isOnlyListening()) {
+      return Reply.bulks(List.of(Bytes.of("pong"), words.size() == 1 ? Bytes.EMPTY : words.get(1)));
     }
     return words.size() == 1 ? PONG : Reply.of(words.get(1));
   }

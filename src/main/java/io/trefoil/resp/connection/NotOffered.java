@@ -12,14 +12,13 @@ import java.util.stream.Collectors;
 public final class NotOffered {
 
   static final String NO_MESSAGES =
-      "this port sends no messages; HTTP clients can watch keys (/v1/watch)";
+      "this port tells of no commands or changes; HTTP clients can watch keys (/v1/watch)";
 
   /// From a reason to the names of its commands.
   private static final Map<String, String> COMMANDS =
       Map.of(
           NO_MESSAGES,
-          "SUBSCRIBE UNSUBSCRIBE PSUBSCRIBE PUNSUBSCRIBE SSUBSCRIBE SUNSUBSCRIBE PUBLISH"
-              + " SPUBLISH PUBSUB MONITOR",
+          "MONITOR",
           "no command waits for another client",
           "BLPOP BRPOP BLMOVE BLMPOP BRPOPLPUSH BZPOPMIN BZPOPMAX BZMPOP",
           "few applications use it; a script can do the same",
@@ -33,8 +32,8 @@ public final class NotOffered {
           "only whole keys expire",
           "HEXPIRE HPEXPIRE HEXPIREAT HPEXPIREAT HEXPIRETIME HPEXPIRETIME HTTL HPTTL"
               + " HPERSIST HGETEX HSETEX",
-          "every node serves all keys; connect as to a single server",
-          "CLUSTER ASKING SENTINEL ROLE REPLICAOF SLAVEOF FAILOVER" + " SYNC PSYNC REPLCONF",
+          "every node serves all keys; connect as to a single server, or to sentinels",
+          "CLUSTER ASKING REPLICAOF SLAVEOF FAILOVER SYNC PSYNC REPLCONF",
           "a majority of its replicas has each write before the reply; for backups, use"
               + " 'trefoil backup'",
           "WAIT WAITAOF SAVE BGSAVE BGREWRITEAOF LASTSAVE DUMP RESTORE RESTORE-ASKING MIGRATE",
@@ -75,7 +74,8 @@ public final class NotOffered {
     return new CommandException("ERR " + command + " is not offered by Trefoil: " + reason);
   }
 
-  static CommandException subcommand(List<Bytes> words, String offered) {
+  /// The error for an unknown subcommand.
+  public static CommandException subcommand(List<Bytes> words, String offered) {
     return new CommandException(
         "ERR unknown subcommand %s. Of %s, Trefoil offers %s."
             .formatted(ErrorReplies.quoted(words.get(1)), words.getFirst().upper(), offered));

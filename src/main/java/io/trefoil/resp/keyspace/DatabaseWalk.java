@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.Level;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.KeyType;
 import io.trefoil.resp.Session;
@@ -22,8 +23,8 @@ import java.util.function.Function;
 /// fails if a partition has no quorum, and holds nothing between two pages.
 final class DatabaseWalk {
 
-  /// The most keys on a page.
-  static final int PAGE = 2_000;
+  /// The most keys on a page. A client can delete a page of SCAN with one DEL.
+  static final int PAGE = Operation.Transaction.MAX_SIZE;
 
   private static final Key LAST_RESERVED = new Key(StoredKeys.RESERVED).lastWithPrefix();
 

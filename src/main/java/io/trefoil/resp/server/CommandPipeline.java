@@ -252,6 +252,7 @@ final class CommandPipeline {
       open.forEach(entry -> entry.received.release());
       open.clear();
       session.endTransaction();
+      session.subscriptions().clear();
     }
   }
 }

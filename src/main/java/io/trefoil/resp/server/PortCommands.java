@@ -15,6 +15,8 @@ import io.trefoil.resp.connection.ConnectionCommands;
 import io.trefoil.resp.connection.NotOffered;
 import io.trefoil.resp.connection.ServerCommands;
 import io.trefoil.resp.keyspace.KeyspaceCommands;
+import io.trefoil.resp.pubsub.PubSubCommands;
+import io.trefoil.resp.pubsub.SentinelCommands;
 import io.trefoil.resp.scripting.ScriptingCommands;
 import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
@@ -33,6 +35,8 @@ public final class PortCommands {
     add(KeyspaceCommands.commands());
     add(new ScriptingCommands().commands());
     add(RespTransaction.commands());
+    add(PubSubCommands.commands());
+    add(SentinelCommands.commands());
     add(ConnectionCommands.commands());
     add(new ServerCommands(byName).commands());
   }
@@ -77,6 +81,7 @@ public final class PortCommands {
   private static Uni<CommandWork> work(
       Session session, PortCommand command, ReceivedCommand received) {
     List<Bytes> words = received.words();
+    PubSubCommands.check(session, command, words);
     if (session.isInMulti() && !command.is(PortCommand.InMulti.NOT_QUEUED)) {
       Reply queued = session.transaction().queue(command, words, received.bytes());
       return Uni.createFrom().item(new CommandWork.Alone(() -> Uni.createFrom().item(queued)));

@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.resp.Session;
+import io.trefoil.resp.channel.Delivery;
 import io.trefoil.resp.codec.FramingException;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.service.Budget;
@@ -57,6 +58,9 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   /// After so many seconds, it also ends in a transaction or a pipeline, between two commands.
   static final int FORCED_LEAVE_SECONDS = 20;
 
+  /// A subscriber that has left so many bytes unread is disconnected at its next message.
+  private static final int MAX_UNREAD_BYTES = 4 << 20;
+
   private final Channel channel;
   private final ContextInternal context;
   private final Session session;
@@ -101,6 +105,22 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     this.inbox = new CommandInbox(session);
     this.pipeline = new CommandPipeline(session, table, this::step);
     this.outbox = new ReplyOutbox(channel);
+    session.onMessage(delivery -> later(() -> deliver(delivery)));
+  }
+
+  private void deliver(Delivery delivery) {
+    if (phase != Phase.OPEN || !session.subscriptions().contains(delivery.topic())) {
+      return;
+    }
+    if (outbox.bytes() > MAX_UNREAD_BYTES) {
+      drop();
+    } else if (!session.may(delivery.channel().toRead())) {
+      end(null);
+    } else {
+      // The confirmation of the subscription comes first.
+      pipeline.drain(outbox);
+      outbox.add(delivery.encoded(session.protocol()));
+    }
   }
 
   /// Takes no more commands. The result ends when the others are answered. For any thread.

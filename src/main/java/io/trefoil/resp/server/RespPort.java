@@ -15,8 +15,15 @@ import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.quarkus.vertx.http.runtime.VertxHttpBuildTimeConfig;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.quarkus.vertx.http.runtime.options.HttpServerOptionsUtils;
+import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Value;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SessionServices;
+import io.trefoil.resp.channel.Sentinel;
+import io.trefoil.resp.pubsub.PubSubCommands;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.observe.ClientConnections;
 import io.trefoil.runtime.view.Readiness;
@@ -117,6 +124,27 @@ public class RespPort {
     options.setHost(http.host()).setPort(port.getAsInt() == 0 ? ANY_PORT : port.getAsInt());
     listen((VertxInternal) vertx, options.setTcpKeepAlive(true));
     vertx.setPeriodic(1_000, _ -> secondPassed());
+    vertx.setPeriodic(1, 1_000, _ -> services.sentinel().secondPassed(address()));
+  }
+
+  /// Where clients reach this port.
+  private Address address() {
+    boolean isEverywhere = List.of("0.0.0.0", "::").contains(http.host());
+    return new Address(isEverywhere ? node.host() : http.host(), port().orElseThrow());
+  }
+
+  /// This node's answer to a broadcast. A script may have published what PUBLISH would refuse, and
+  /// that gets no answer.
+  private Value answer(Value request) {
+    List<Bytes> words = ProgramCodec.words(request);
+    try {
+      return ProgramCodec.encode(
+          words.equals(Sentinel.QUESTION)
+              ? services.sentinel().answer()
+              : PubSubCommands.answer(services.broker(), words));
+    } catch (CommandException _) {
+      return ProgramCodec.encode(List.of());
+    }
   }
 
   /// Tells the connections while the node cannot serve, and once when it can again.
@@ -135,6 +163,7 @@ public class RespPort {
   }
 
   void listen(VertxInternal vertx, NetServerOptions options) {
+    node.answerBroadcasts(this::answer);
     try {
       for (var loop : vertx.getEventLoopGroup()) {
         ContextInternal context =

@@ -55,6 +55,7 @@ final class CallHandler {
   private final NodeHost host;
   private final CommandTracker commands;
   private final WatchHub watches;
+  private final BroadcastHub broadcasts;
   private final ClusterReports reports;
 
   /// The calls that wait for a description of the cluster. All get the same one, which is made
@@ -76,7 +77,9 @@ final class CallHandler {
       NodeHost host,
       CommandTracker commands,
       WatchHub watches,
+      BroadcastHub broadcasts,
       ClusterReports reports) {
+    this.broadcasts = broadcasts;
     this.reports = reports;
     this.watches = watches;
     this.vertx = vertx;
@@ -150,6 +153,7 @@ final class CallHandler {
       case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
       case NodeCall.ExecuteAll(List<Request> requests, var source, Context parent) ->
           host.executeAll(requests, source, parent, answer::accept);
+      case NodeCall.Broadcast(var request) -> broadcasts.send(request, answer);
       case NodeCall.Watch watch -> answer.accept(watches.add(watch));
       case NodeCall.Unwatch(long number) -> {
         watches.remove(number);

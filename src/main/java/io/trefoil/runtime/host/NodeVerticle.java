@@ -79,6 +79,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
   private CommandTracker commands;
   private WatchHub watches;
+  private BroadcastHub broadcasts;
   private ClusterReports reports;
   private CallHandler callHandler;
   private MessageConsumer<NodeCall> calls;
@@ -183,6 +184,7 @@ public final class NodeVerticle extends AbstractVerticle {
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport.stats());
     commands = new CommandTracker(vertx, notice -> host.deliver(notice), random.nextLong() >>> 1);
     watches = new WatchHub(notice -> host.deliver(notice));
+    broadcasts = new BroadcastHub(context, services.address(), notice -> host.deliver(notice));
     reports =
         new ClusterReports(
             node, this::sendReport, transport, services.meters(), configuration.memory().total());
@@ -196,7 +198,8 @@ public final class NodeVerticle extends AbstractVerticle {
 
     warnOfDamage(recoveredState.damaged());
     callHandler =
-        new CallHandler(vertx, configuration.node(), node, host, commands, watches, reports);
+        new CallHandler(
+            vertx, configuration.node(), node, host, commands, watches, broadcasts, reports);
     calls = vertx.eventBus().localConsumer(services.address(), callHandler::handle);
     operations =
         vertx.eventBus().localConsumer(OperationCall.addressOf(services.address()), host::execute);
@@ -210,6 +213,7 @@ public final class NodeVerticle extends AbstractVerticle {
         new NodeTicker(
             vertx, node, host, services.status(), metrics, resolver, disk, damage, reports);
     ticker.start();
+    services.status().setHost(settings.address().host());
     services.status().setBound(node.id());
   }
 
@@ -224,6 +228,7 @@ public final class NodeVerticle extends AbstractVerticle {
     all.add(new StatusUpdater());
     all.add(commands);
     all.add(watches);
+    all.add(broadcasts);
     all.add(reports);
     all.add(new ForcedRecoveryReporter(services.meters(), node::map));
     services
@@ -297,6 +302,7 @@ public final class NodeVerticle extends AbstractVerticle {
             Event.CouncilForced _,
             Event.Surveyed _,
             Event.ReportHeard _,
+            Event.OfBroadcast _,
             Event.OfWatch _,
             Event.OtherVersionKept _,
             Event.CommandAnswered _ -> {

@@ -80,6 +80,7 @@ public final class Trace implements Observer {
       case Alarm.OfListing _ -> 5;
       case Alarm.OfWatch _ -> 6;
       case Alarm.OfSnapshot _ -> 7;
+      case Alarm.OfBroadcast _ -> 8;
     };
   }
 

@@ -51,6 +51,7 @@ public record OutgoingMessage(Envelope envelope, EncodedMessage encoded) {
           Message.OfStabilization _,
           Message.OfListing _,
           Message.OfSnapshot _,
+          Message.OfBroadcast _,
           Message.OfWatch _ ->
           false;
     };

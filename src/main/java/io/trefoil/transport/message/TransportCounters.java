@@ -28,6 +28,7 @@ public final class TransportCounters {
     REGISTER,
     STABILIZATION,
     LISTING,
+    BROADCAST,
     SNAPSHOT,
     /// Following changes.
     WATCH,
@@ -69,6 +70,7 @@ public final class TransportCounters {
       case Message.OfRegister _ -> Protocol.REGISTER;
       case Message.OfStabilization _ -> Protocol.STABILIZATION;
       case Message.OfListing _ -> Protocol.LISTING;
+      case Message.OfBroadcast _ -> Protocol.BROADCAST;
       case Message.OfSnapshot _ -> Protocol.SNAPSHOT;
       case Message.OfWatch _ -> Protocol.WATCH;
       case Message.OfReport _ -> Protocol.REPORT;

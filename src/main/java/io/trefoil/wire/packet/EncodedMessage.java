@@ -1,6 +1,7 @@
 package io.trefoil.wire.packet;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
+import static io.trefoil.wire.proto.PacketProto.Message.BROADCAST_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.LISTING_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.MAP_FIELD_NUMBER;
 import static io.trefoil.wire.proto.PacketProto.Message.MEMBERSHIP_FIELD_NUMBER;
@@ -12,6 +13,7 @@ import static io.trefoil.wire.proto.PacketProto.Message.WATCH_FIELD_NUMBER;
 
 import com.google.protobuf.MessageLite;
 import io.trefoil.core.node.Message;
+import io.trefoil.core.node.Message.OfBroadcast;
 import io.trefoil.core.node.Message.OfListing;
 import io.trefoil.core.node.Message.OfMap;
 import io.trefoil.core.node.Message.OfMembership;
@@ -20,6 +22,7 @@ import io.trefoil.core.node.Message.OfReport;
 import io.trefoil.core.node.Message.OfSnapshot;
 import io.trefoil.core.node.Message.OfStabilization;
 import io.trefoil.core.node.Message.OfWatch;
+import io.trefoil.wire.codec.BroadcastCodec;
 import io.trefoil.wire.codec.ListingCodec;
 import io.trefoil.wire.codec.MembershipCodec;
 import io.trefoil.wire.codec.NodeReportCodec;
@@ -32,6 +35,7 @@ import io.trefoil.wire.codec.UndecodableException;
 import io.trefoil.wire.codec.WatchCodec;
 import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.codec.map.MapCodec;
+import io.trefoil.wire.proto.BroadcastProto;
 import io.trefoil.wire.proto.MapProto;
 import io.trefoil.wire.proto.MembershipProto;
 import io.trefoil.wire.proto.PacketProto;
@@ -81,6 +85,8 @@ public final class EncodedMessage {
       case OfMembership(var inner) ->
           new EncodedMessage(MEMBERSHIP_FIELD_NUMBER, MembershipCodec.encode(inner));
       case OfMap(var inner) -> new EncodedMessage(MAP_FIELD_NUMBER, MapCodec.encode(inner));
+      case OfBroadcast(var inner) ->
+          new EncodedMessage(BROADCAST_FIELD_NUMBER, BroadcastCodec.encode(inner));
       case OfReport(var inner) ->
           new EncodedMessage(REPORT_FIELD_NUMBER, NodeReportCodec.encode(inner));
     };
@@ -98,7 +104,7 @@ public final class EncodedMessage {
 
   /// @param packetBytes the size of the whole packet. Only a map may make it large
   static Message decode(ProtoReader in, int packetBytes) throws UndecodableException {
-    int protocol = in.oneof(REGISTER_FIELD_NUMBER, SNAPSHOT_FIELD_NUMBER);
+    int protocol = in.oneof(REGISTER_FIELD_NUMBER, BROADCAST_FIELD_NUMBER);
     unless(packetBytes <= WireLimits.PACKET_BYTES || protocol == MAP_FIELD_NUMBER, "too-large");
     ProtoReader content = in.message(protocol);
     return switch (protocol) {
@@ -113,6 +119,9 @@ public final class EncodedMessage {
                   content.generated(MembershipProto.MembershipMessage.parser())));
       case MAP_FIELD_NUMBER ->
           new OfMap(MapCodec.decode(content.generated(MapProto.MapMessage.parser())));
+      case BROADCAST_FIELD_NUMBER ->
+          new OfBroadcast(
+              BroadcastCodec.decode(content.generated(BroadcastProto.BroadcastMessage.parser())));
       case REPORT_FIELD_NUMBER ->
           new OfReport(
               NodeReportCodec.decode(content.generated(ReportProto.ReportMessage.parser())));

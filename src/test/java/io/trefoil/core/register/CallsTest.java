@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
@@ -31,10 +32,16 @@ class CallsTest extends RegisterScript {
   private static final int LARGEST = Operation.Call.MAX_BYTES;
   private static final long MILLI = 1_000_000;
 
+  /// WATCH must notice a transaction that creates a key and deletes it again.
+  @Test
+  void aCallThatEndsWithoutAValueWritesATombstone() {
+    Version version = write(call("delete", 0), ALL);
+    assertEquals(Record.tombstone(version), stored().record().orElseThrow());
+  }
+
   @Test
   void aCallThatWritesNothingMakesNoVersionAndNoChangeForWatchers() {
-    assertInstanceOf(Outcome.Unchanged.class, ask(call("delete", 0), ALL));
-    assertInstanceOf(Outcome.Unchanged.class, ask(call("until", 1), ALL));
+    assertInstanceOf(Outcome.Unchanged.class, ask(call("keep", 0), ALL));
     assertEquals(List.of(), network.machine(0).takeChanges());
     Version version = write(call("count", 0), ALL);
     assertEquals(1, network.machine(0).takeChanges().size());

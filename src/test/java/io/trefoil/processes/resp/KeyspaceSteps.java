@@ -59,6 +59,9 @@ record KeyspaceSteps(RespCluster cluster) {
 
       assertError("ERR The key has 513", () -> redis.del("a", "k".repeat(513)));
       assertEquals(2, redis.del("a", "a", "none", "b"));
+      var large = redis.multi();
+      IntStream.rangeClosed(0, Operation.Transaction.MAX_SIZE).forEach(i -> large.incr("n" + i));
+      assertError("ERR A transaction may use 1,000 keys", large::exec);
       assertEquals(Set.of("moved"), redis.keys("*"));
     }
   }

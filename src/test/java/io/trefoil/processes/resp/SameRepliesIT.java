@@ -1,5 +1,7 @@
 package io.trefoil.processes.resp;
 
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+
 import io.trefoil.redis.compare.RandomCommands;
 import io.trefoil.redis.compare.ReplyComparison;
 import io.trefoil.redis.compare.ValkeyServer;
@@ -9,28 +11,63 @@ import io.trefoil.simulation.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sends random pipelines and transactions to Valkey and to a real cluster, and compares the
 /// replies. One node is asked in RESP2, and another in RESP3.
 class SameRepliesIT {
 
-  @Test
-  void randomCommandsGiveTheSameRepliesAsARealServer(@TempDir Path folder) throws IOException {
-    try (var valkey = new ValkeyServer();
-        var cluster = RespCluster.start(folder)) {
-      for (int protocol : List.of(2, 3)) {
-        Seeds.some(1)
-            .forEach(seed -> cluster.fromEmpty(() -> compare(cluster, valkey, protocol, seed)));
-      }
-    }
+  private static ValkeyServer valkey;
+  private static RespCluster cluster;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    valkey = new ValkeyServer();
+    cluster = RespCluster.start(folder);
   }
 
-  private static void compare(RespCluster cluster, ValkeyServer valkey, int protocol, long seed)
-      throws IOException {
-    int port = cluster.nodes().respPort(protocol);
-    try (var node = new WireConnection(port, protocol, RespCluster.OPERATOR);
+  @AfterAll
+  static void stop() {
+    Optional.ofNullable(valkey).ifPresent(ValkeyServer::close);
+    Optional.ofNullable(cluster).ifPresent(RespCluster::close);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void randomCommandsGiveTheSameRepliesAsARealServer(int protocol) {
+    Seeds.some(1).forEach(seed -> cluster.fromEmpty(() -> compare(protocol, seed)));
+  }
+
+  @Test
+  void pubSubAcrossThreeNodesIsAsAtOneServer() throws IOException {
+    long seed = Seeds.any();
+    List<String> expected =
+        new PubSubSteps(valkey.connect(2), List.of(valkey.connect(2), valkey.connect(3))).run(seed);
+    cluster.fromEmpty(
+        () ->
+            assertIterableEquals(
+                expected,
+                new PubSubSteps(connect(1, 2), List.of(connect(2, 2), connect(3, 3))).run(seed)));
+  }
+
+  @Test
+  void loadCopiesARunningServer(@TempDir Path folder) {
+    cluster.fromEmpty(() -> new ImportSteps(cluster, valkey).run(folder));
+  }
+
+  private static WireConnection connect(int node, int protocol) throws IOException {
+    return new WireConnection(cluster.nodes().respPort(node), protocol, RespCluster.OPERATOR);
+  }
+
+  private static void compare(int protocol, long seed) throws IOException {
+
+    try (var node = connect(protocol, protocol);
         var comparison =
             new ReplyComparison(valkey, protocol, commands -> withoutStall(node.run(commands)))) {
       comparison.run(new RandomCommands(2 * seed + protocol, true), 2_000);
@@ -38,7 +75,7 @@ class SameRepliesIT {
   }
 
   /// Lets [RespCluster#fromEmpty] begin again.
-  private static List<WireReply> withoutStall(List<WireReply> replies) throws IOException {
+  static List<WireReply> withoutStall(List<WireReply> replies) throws IOException {
     for (WireReply reply : replies) {
       if (reply.text().matches("(TRYAGAIN|UNKNOWN) .*")) {
         throw new IOException(reply.text());

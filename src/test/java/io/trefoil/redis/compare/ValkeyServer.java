@@ -39,7 +39,13 @@ public final class ValkeyServer implements AutoCloseable {
     }
   }
 
-  WireConnection connect(int protocol) {
+  /// Its address, with the password.
+  public String url() {
+    return "redis://:" + password + "@127.0.0.1:" + port;
+  }
+
+  /// A new connection in RESP2 or RESP3.
+  public WireConnection connect(int protocol) {
     return Awaitility.await()
         .pollDelay(Duration.ZERO)
         .dontCatchUncaughtExceptions()

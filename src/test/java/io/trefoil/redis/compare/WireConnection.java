@@ -40,6 +40,11 @@ public final class WireConnection implements Responder, AutoCloseable {
     return replies;
   }
 
+  /// A further reply to a command, or a message.
+  public WireReply read() throws IOException {
+    return WireReply.read(in);
+  }
+
   @Override
   public void close() throws IOException {
     socket.close();

@@ -22,7 +22,7 @@ public record WireReply(char type, String text, List<WireReply> items) {
     } else if (type == '$') {
       text = new String(in.readNBytes(Integer.parseInt(text)), ISO_8859_1);
       assertEquals("", line(in));
-    } else if ("*~%".indexOf(type) >= 0) {
+    } else if ("*~%>".indexOf(type) >= 0) {
       for (int i = Integer.parseInt(text) * (type == '%' ? 2 : 1); i > 0; i--) {
         items.add(read(in));
       }

@@ -146,16 +146,12 @@ class BadInputTest extends TestPort {
       client.expect("SET k" + i + " " + LARGE, "+OK");
       keys.append(" k" + i);
     }
-    client.expect("MGET" + keys + "; PING", "-TRYAGAIN *answer-memory*; +PONG");
+    client.expect("MGET" + keys + "; PING", "-ERR too large a reply*; +PONG");
   }
 
   @Test
-  void theKeysOfACommandCountAsMemoryBeforeAnyIsUsed() throws IOException {
+  void theKeysOfACommandAreCheckedBeforeAnyIsUsed() throws IOException {
     RawResp client = start();
-    try (var _ = services.memory().answers().take("other", 30 * MIB);
-        var _ = services.memory().answers().take("third", 24 * MIB)) {
-      client.expect("DEL a" + " b".repeat(20_000), "-TRYAGAIN *answer-memory*");
-    }
     client.expect("DEL" + " b".repeat(2_000) + " " + "k".repeat(513), "-ERR The key has 513*");
 
     assertEquals("", operations());

@@ -65,11 +65,10 @@ class ConnectionCommandsTest extends TestPort {
     RawResp client = start();
     for (String command :
         List.of(
-            "subscribe a",
+            "monitor",
             "BLPOP a 0",
             "XADD a",
-            "MSETNX a 1",
-            "SUNION a",
+            "SORT a",
             "CLUSTER SLOTS",
             "CLIENT TRACKING on",
             "CONFIG SET a b")) {

@@ -86,6 +86,7 @@ final class Recorder implements Observer {
       case Message.OfRegister _ -> "registers";
       case Message.OfStabilization _ -> "replicas";
       case Message.OfListing _ -> "listings";
+      case Message.OfBroadcast _ -> "broadcasts";
       case Message.OfSnapshot _ -> "snapshots";
       case Message.OfWatch _ -> "watchers";
       case Message.OfReport _ -> "reports";
@@ -107,6 +108,7 @@ final class Recorder implements Observer {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.OfBroadcast _,
           Event.DiskOutdated _,
           Event.IdentityVoid _,
           Event.CouncilForced _ ->

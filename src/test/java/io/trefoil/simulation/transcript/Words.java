@@ -32,6 +32,7 @@ final class Words {
       case Message.OfRegister(var inner) -> registers.of(inner);
       case Message.OfStabilization(var inner) -> stabilization(inner);
       case Message.OfListing(var listing) -> listing.toString();
+      case Message.OfBroadcast(var broadcast) -> broadcast.toString();
       case Message.OfSnapshot(var snapshot) -> snapshot.toString();
       case Message.OfWatch(var watch) -> watch.toString();
       case Message.OfReport(var report) -> report.toString();
@@ -55,6 +56,7 @@ final class Words {
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.OfBroadcast _,
           Event.DiskOutdated _,
           Event.IdentityVoid _,
           Event.OfWatch _,

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.map.protocol.MapMessage;
@@ -53,6 +54,7 @@ class PacketCodecTest {
               ListingMessage.class,
               SnapshotMessage.class,
               WatchMessage.class,
+              BroadcastMessage.class,
               ReportMessage.class)
           .flatMap(PacketCodecTest::leaves)
           .collect(Collectors.toSet());
@@ -93,6 +95,7 @@ class PacketCodecTest {
             case Message.OfMap(var map) -> map.getClass();
             case Message.OfStabilization(var stabilization) -> stabilization.getClass();
             case Message.OfListing(var listing) -> listing.getClass();
+            case Message.OfBroadcast(var broadcast) -> broadcast.getClass();
             case Message.OfSnapshot(var snapshot) -> snapshot.getClass();
             case Message.OfWatch(var watch) -> watch.getClass();
             case Message.OfReport(var report) -> report.getClass();

@@ -1,0 +1,205 @@
+package io.trefoil.cli.load.redis;
+
+import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.Progress;
+import io.trefoil.core.model.Value;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
+import io.trefoil.redis.Numbers;
+import io.trefoil.service.StoredKeys;
+import io.trefoil.service.problem.ProblemException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.Writer;
+import java.net.UnknownHostException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Writes the keys of a running Redis or Valkey as lines for `trefoil load`. It reads key by key,
+/// with commands that hosted servers allow too, so the result is no snapshot.
+public final class RedisExport {
+
+  private static final String PAGE = "500";
+  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)(.*)");
+
+  /// How Redis and Valkey say that some fields of hashes expire.
+  private static final String FIELDS_EXPIRE = ".*(subexpiry|keys_with_volatile_items)=[1-9].*";
+
+  private record Database(int number, long keys, boolean hasExpiringFields) {}
+
+  private interface Step {
+    void take(RedisKey key) throws IOException;
+  }
+
+  private final RedisConnection server;
+  private final Writer lines;
+  private final List<String> leftOut = new ArrayList<>();
+
+  private RedisExport(RedisConnection server, Writer lines) {
+    this.server = server;
+    this.lines = lines;
+  }
+
+  /// Reads all keys, with a progress bar.
+  ///
+  /// @return a message for each key or database that cannot be carried over
+  public static List<String> run(RedisAddress address, Writer lines, Console console)
+      throws IOException {
+    try (var server = new RedisConnection(address)) {
+      var export = new RedisExport(server, lines);
+      if (export.info("cluster").contains("cluster_enabled:1")) {
+        console.message(address + " has only a part of a Redis Cluster; load each of its masters");
+      }
+      List<Database> databases =
+          export
+              .databases()
+              .filter(each -> address.database().orElse(each.number) == each.number)
+              .toList();
+      if (databases.isEmpty()) {
+        throw new IOException("it reports no keys");
+      }
+      try (Progress progress =
+          Progress.of(console, "Reading", databases.stream().mapToLong(Database::keys).sum())) {
+        for (Database database : databases) {
+          export.copy(database, progress);
+        }
+      }
+      return export.leftOut;
+    } catch (IOException | CommandException failure) {
+      throw new IOException("cannot copy " + address + ": " + reason(failure), failure);
+    }
+  }
+
+  private static String reason(Exception failure) {
+    return switch (failure) {
+      case EOFException _ -> "it has closed the connection";
+      case UnknownHostException _ -> "there is no such host";
+      case CommandException error when error.getMessage().startsWith("NOAUTH") ->
+          "it needs a password; set REDISCLI_AUTH, or use redis://:PASSWORD@HOST";
+      default -> OneLine.of(String.valueOf(failure.getMessage()));
+    };
+  }
+
+  private String info(String section) throws IOException {
+    return server.ask("INFO", section).getFirst().text();
+  }
+
+  private Stream<Database> databases() throws IOException {
+    return DATABASE
+        .matcher(info("keyspace"))
+        .results()
+        .map(
+            line ->
+                new Database(
+                    Integer.parseInt(line.group(1)),
+                    Long.parseLong(line.group(2)),
+                    line.group(3).matches(FIELDS_EXPIRE)));
+  }
+
+  private void copy(Database database, Progress progress) throws IOException {
+    if (database.number >= StoredKeys.DATABASES) {
+      leftOut.add(
+          "the %,d keys of database %d: Trefoil has the databases 0 to %d"
+              .formatted(database.keys, database.number, StoredKeys.DATABASES - 1));
+      return;
+    }
+    server.ask("SELECT", Integer.toString(database.number));
+    // SCAN may return a key twice.
+    Set<Bytes> seen = new HashSet<>();
+    String cursor = "0";
+    do {
+      List<Bytes> page = server.ask("SCAN", cursor, "COUNT", PAGE);
+      cursor = page.removeFirst().text();
+      page.removeIf(name -> !seen.add(name));
+      List<RedisKey> keys = smallEnough(typed(database, page));
+      copy(database.hasExpiringFields ? forEach(keys, this::requireLastingFields) : keys);
+      progress.step(page.size());
+    } while (!cursor.equals("0"));
+  }
+
+  private List<RedisKey> typed(Database database, List<Bytes> names) throws IOException {
+    for (Bytes name : names) {
+      server.send(List.of(Bytes.of("TYPE"), name));
+    }
+    List<RedisKey> keys = new ArrayList<>();
+    for (Bytes name : names) {
+      keys.add(new RedisKey(database.number, name, server.read().getFirst().text()));
+    }
+    keys.removeIf(key -> key.type().equals("none"));
+    return keys;
+  }
+
+  /// Reading a huge value would stall the server, and be of no use.
+  private List<RedisKey> smallEnough(List<RedisKey> keys) throws IOException {
+    return forEach(
+        forEach(keys, key -> server.send(key.lengthCommand())),
+        _ -> {
+          if (Numbers.toLong(server.read().getFirst()) > Value.MAX_BYTES) {
+            throw new CommandException(RedisKey.TOO_LARGE);
+          }
+        });
+  }
+
+  private void requireLastingFields(RedisKey key) throws IOException {
+    if (key.type().equals("hash")) {
+      server.send(key.command("HKEYS"));
+      List<Bytes> fields = server.read();
+      List<Bytes> question = key.command("HPTTL FIELDS " + fields.size());
+      question.addAll(fields);
+      server.send(question);
+      if (server.read().stream().anyMatch(millis -> Numbers.toLong(millis) >= 0)) {
+        throw new CommandException("some of its fields expire, and here only whole keys do");
+      }
+    }
+  }
+
+  private void copy(List<RedisKey> keys) throws IOException {
+    Instant asked = Instant.now();
+    for (RedisKey key : keys) {
+      server.send(key.command("PTTL"));
+      server.send(key.readCommand());
+    }
+    forEach(
+        keys,
+        key -> {
+          long millis = readTimeLeft();
+          List<Bytes> content = server.read();
+          if (millis >= -1 && !content.isEmpty()) {
+            lines.write(
+                key.line(content, Optional.of(asked.plusMillis(millis)).filter(_ -> millis >= 0))
+                    + "\n");
+          }
+        });
+  }
+
+  /// In milliseconds; -1 for ever, and -2 if the key is gone. An error ends the export, because the
+  /// next reply would be taken for another key's.
+  private long readTimeLeft() throws IOException {
+    try {
+      return Numbers.toLong(server.read().getFirst());
+    } catch (CommandException error) {
+      throw new IOException(error.getMessage(), error);
+    }
+  }
+
+  /// Takes a step for each key, and returns those that it has not refused.
+  private List<RedisKey> forEach(List<RedisKey> keys, Step step) throws IOException {
+    List<RedisKey> passed = new ArrayList<>();
+    for (RedisKey key : keys) {
+      try {
+        step.take(key);
+        passed.add(key);
+      } catch (CommandException | ProblemException refusal) {
+        leftOut.add(key + ": " + OneLine.of(refusal.getMessage()));
+      }
+    }
+    return passed;
+  }
+}

@@ -1,0 +1,2 @@
+/// The messages and alarms of broadcasts.
+package io.trefoil.core.broadcast.protocol;

@@ -1,0 +1,2 @@
+/// The commands of pub/sub and of Sentinel. Both are broadcasts to all nodes.
+package io.trefoil.resp.pubsub;

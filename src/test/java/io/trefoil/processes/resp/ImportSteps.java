@@ -1,0 +1,69 @@
+package io.trefoil.processes.resp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.console.ExitCode;
+import io.trefoil.processes.cluster.Retrying;
+import io.trefoil.redis.compare.ValkeyServer;
+import io.trefoil.redis.compare.WireConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// `trefoil load` from a real Valkey.
+record ImportSteps(RespCluster cluster, ValkeyServer valkey) {
+
+  void run(Path folder) throws IOException {
+    String token =
+        "--token-file=" + Files.writeString(folder.resolve("token"), RespCluster.OPERATOR);
+    String node = "--endpoint=" + cluster.nodes().endpoints(1);
+    var console = new TestConsole();
+    try (var source = valkey.connect(2);
+        var target = new WireConnection(cluster.nodes().respPort(2), 2, RespCluster.OPERATOR)) {
+      source.run(
+          commands(
+              "FLUSHALL; SET ÿ ÿ EX 86400; HSET h a 1 b ÿ; RPUSH l b a b; SADD s b a; XADD stream * a 1;"
+                  + " SETRANGE large 2000000 a; HSETEX fields EX 9999 FIELDS 1 a 1; SET "
+                  + "k".repeat(513)
+                  + " 1; SELECT 5; ZADD z 0.1 a -inf b"));
+      source.run(IntStream.range(0, 1_200).mapToObj(i -> List.of("SET", "n" + i, "")).toList());
+
+      assertEquals(
+          ExitCode.REFUSED.code(),
+          console.run("load", valkey.url(), "--verify", node, token, Retrying.OPTION),
+          console::err);
+      for (String text :
+          List.of(
+              "1,205 records equal",
+              "the type stream",
+              "'large' of database 0: its value",
+              "fields expire",
+              "513 bytes")) {
+        assertTrue(console.out().contains(text), console::out);
+      }
+      var reads =
+          commands(
+              "SELECT 5; DBSIZE; ZRANGE z 0 -1 WITHSCORES; SELECT 0; GET ÿ; HGETALL h; TTL h; LRANGE l 0 -1; SMEMBERS s");
+      assertEquals(source.run(reads), SameRepliesIT.withoutStall(target.run(reads)));
+      assertEquals(
+          86_400,
+          Long.parseLong(
+              SameRepliesIT.withoutStall(target.run(commands("TTL ÿ"))).getFirst().text()),
+          3_600.0);
+    }
+    assertEquals(
+        ExitCode.USAGE.code(),
+        console.run("load", valkey.url().replace("@", "secret@"), node, token));
+    assertTrue(
+        console.err().contains("WRONGPASS") && !console.err().contains("secret"), console::err);
+  }
+
+  private static List<List<String>> commands(String text) {
+    return Stream.of(text.split("; ")).map(each -> List.of(each.split(" "))).toList();
+  }
+}
