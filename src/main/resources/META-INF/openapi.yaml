@@ -1533,6 +1533,15 @@ components:
                 detail: 'Too few replicas are left: 2 cannot be reached. Nothing was done.'
                 outcome: none
                 missing: [node-2, node-3]
+            snapshot-failed:
+              value:
+                type: urn:trefoil:problem:snapshot-failed
+                title: The snapshot could not be taken
+                status: 503
+                detail: >-
+                  Too few replicas paused together. Nodes may be slow or without a lease, replicas may be damaged,
+                  or the cluster map has just changed. Try again.
+                outcome: none
             timeout:
               value:
                 type: urn:trefoil:problem:timeout

@@ -72,7 +72,7 @@ class TransfersIT {
         RunningCluster.start(
             3,
             folder,
-            "trefoil.cluster.partitions=128",
+            "trefoil.cluster.partitions=32",
             "trefoil.eviction-delay=1h",
             "trefoil.idempotency-time=" + WaitLimit.MAX_WAIT.toSeconds() + "s");
     observer = new ClusterObserver(cluster::endpoints);

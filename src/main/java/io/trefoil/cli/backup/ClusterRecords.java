@@ -66,13 +66,15 @@ public final class ClusterRecords {
     this.client = client.transport();
   }
 
-  /// Checks that the nodes belong to one cluster, as far as they answer.
+  /// Checks that the nodes belong to one cluster, as far as they answer soon. A frozen node must
+  /// not hold up the command.
   ///
   /// @throws CommandFailedException if they belong to several
   void requireOneCluster() {
     Map<String, URI> clusters = new LinkedHashMap<>();
     for (URI endpoint : client.endpoints()) {
-      if (client.send(endpoint, HttpCall.get(CLUSTER)) instanceof Answer.Done view
+      if (client.withTimeout(NODE_TIME).send(endpoint, HttpCall.get(CLUSTER))
+              instanceof Answer.Done view
           && view.json().hasNonNull("id")) {
         clusters.putIfAbsent(view.json().path("id").asText(), endpoint);
       }
