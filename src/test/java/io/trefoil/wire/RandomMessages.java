@@ -11,6 +11,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.MemberState;
@@ -24,6 +25,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
@@ -386,7 +388,13 @@ public final class RandomMessages {
         values.bits(),
         ballot,
         values.size(0),
-        values.some(3, () -> values.result(ballot)),
+        // A version of the same term has an encoding of its own, which chance seldom gives.
+        values.some(
+            3,
+            () ->
+                values.coin() && !ballot.equals(Ballot.ZERO)
+                    ? new ChangeResult.Written(new Version(ballot), Optional.empty())
+                    : values.result(ballot)),
         values.maybe(values::record),
         values.some(1, () -> values.outcome(ballot)));
   }

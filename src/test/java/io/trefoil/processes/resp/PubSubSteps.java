@@ -60,7 +60,7 @@ record PubSubSteps(WireConnection publisher, List<WireConnection> subscribers) {
         }
       }
       for (WireConnection each : subscribers) {
-        exchange(each, "RESET");
+        exchange(each, "UNSUBSCRIBE; PUNSUBSCRIBE; SUNSUBSCRIBE");
       }
     }
     return log;

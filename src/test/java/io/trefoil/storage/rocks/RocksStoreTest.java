@@ -269,7 +269,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 7})
+  @ValueSource(ints = {6, 8})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -283,7 +283,7 @@ class RocksStoreTest extends StoreContract {
             .endsWith(
                 "has format "
                     + format
-                    + ", which this release cannot read: it reads format 6."
+                    + ", which this release cannot read: it reads format 7."
                     + " Run 'trefoil backup' with the release that wrote it, and"
                     + " 'trefoil restore' into a new cluster."),
         refusal.getMessage());
