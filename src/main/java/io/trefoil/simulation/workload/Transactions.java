@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Clients run transactions, Redis commands and scripts on a few keys, and use the same keys with all operations of a
-/// [RegisterMix], which also lists them. Snapshots are taken in the middle of that. After a while
-/// they go on with new keys, so that each history is short enough for an exact check.
+/// Clients run transactions, Redis commands and scripts on a few keys, and use the same keys with
+/// all operations of a [RegisterMix], which also lists them. Snapshots are taken in the middle of
+/// that. After a while they go on with new keys, so that each history is short enough for an exact
+/// check.
 public final class Transactions implements Workload {
   private static final int FIRST_CLIENT = 200;
   private static final int CLIENTS = 5;
