@@ -30,7 +30,8 @@ record ImportSteps(RespCluster cluster, ValkeyServer valkey) {
               "FLUSHALL; SET ÿ ÿ EX 86400; HSET h a 1 b ÿ; RPUSH l b a b; SADD s b a; XADD stream * a 1;"
                   + " SETRANGE large 2000000 a; HSET f a 1; HEXPIRE f 9999 FIELDS 1 a; SET "
                   + "k".repeat(513)
-                  + " 1; SELECT 5; ZADD z 0.1 a -inf b"));
+                  + " 1; SELECT 5; ZADD z 0.1 a -inf b; PEXPIREAT z "
+                  + Long.MAX_VALUE));
       source.run(IntStream.range(0, 1_200).mapToObj(i -> List.of("SET", "n" + i, "")).toList());
 
       assertEquals(

@@ -24,6 +24,9 @@ record RedisKey(int database, Bytes name, String type) {
 
   static final String TOO_LARGE = "its value would be above the limit of 1 MiB";
 
+  /// As in backups, this stands for all later expiries too.
+  private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999Z");
+
   /// How a type is measured and read there, and created here.
   private record Commands(String length, String read, String write) {}
 
@@ -81,7 +84,7 @@ record RedisKey(int database, Bytes name, String type) {
             .put("key", StoredKeys.of(database, name.array()).text())
             .put("base64", value.bytes())
             .put("contentType", value.contentType());
-    expires.ifPresent(end -> json.put("expires", end.toString()));
+    expires.ifPresent(end -> json.put("expires", (end.isAfter(LATEST) ? LATEST : end).toString()));
     return OneLine.json(json);
   }
 
