@@ -41,6 +41,7 @@
     <jedis.version>8.0.2</jedis.version>
     <!-- Lettuce 7 needs Netty 4.2. -->
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
+    <redisson.version>4.8.0</redisson.version>
     <archunit.version>1.5.0</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
 
@@ -278,6 +279,12 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
       <version>${jedis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>${redisson.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,6 +13,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -62,6 +65,20 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
     return new Jedis(
         new HostAndPort("127.0.0.1", nodes.respPort(node)),
         DefaultJedisClientConfig.builder().resp3().password(token).timeoutMillis(millis).build());
+  }
+
+  /// A new Redisson client of a node. It has default settings, except that it waits longer.
+  RedissonClient redisson(int node) {
+    int millis = (int) WaitLimit.MAX_WAIT.toMillis();
+    var config = new Config().setPassword(OPERATOR);
+    config
+        .useSingleServer()
+        .setAddress("redis://127.0.0.1:" + nodes.respPort(node))
+        .setTimeout(millis)
+        .setConnectTimeout(millis)
+        .setSubscriptionTimeout(millis)
+        .setPingConnectionInterval(millis);
+    return Redisson.create(config);
   }
 
   /// A node's address, with the operator's token.

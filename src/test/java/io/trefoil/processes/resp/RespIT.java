@@ -58,6 +58,11 @@ class RespIT {
   }
 
   @Test
+  void redissonWorks() {
+    cluster.fromEmpty(() -> RedissonSteps.run(cluster));
+  }
+
+  @Test
   void watchesAndBackupsHandleAllTypes(@TempDir Path folder) {
     cluster.fromEmpty(new CollectionSteps(cluster, folder)::watchGetBackupAndRestore);
   }
