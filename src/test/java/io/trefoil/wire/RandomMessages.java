@@ -271,7 +271,7 @@ public final class RandomMessages {
     return new WatchMessage.Changes(
         values.count(1),
         first,
-        List.of(heldKey(), heldKey()),
+        List.of(heldKey(), HeldKey.of(register())),
         first + 1,
         List.of(values.partition()),
         values.count(1),

@@ -135,6 +135,9 @@ public final class ListingCodec {
       ModelCodec.encodeContentType(
           out, ListingProto.HeldKey.CONTENT_TYPE_FIELD_NUMBER, summary.contentType());
     }
+    held.lock()
+        .ifPresent(
+            lock -> ModelCodec.encode(out, ListingProto.HeldKey.LOCK_FIELD_NUMBER, lock.ballot()));
   }
 
   /// Decodes what a voter holds for a key.
@@ -149,7 +152,14 @@ public final class ListingCodec {
     boolean isDeleted = in.bool(ListingProto.HeldKey.DELETED_FIELD_NUMBER);
     long expiresAtMillis = in.varint(ListingProto.HeldKey.EXPIRES_AT_MILLIS_FIELD_NUMBER);
     unless(expiresAtMillis >= 0, "expiry");
-    return new HeldKey(key, accepted, version, isDeleted, expiresAtMillis, summary(in));
+    return new HeldKey(
+        key,
+        accepted,
+        version,
+        isDeleted,
+        expiresAtMillis,
+        summary(in),
+        in.optional(ListingProto.HeldKey.LOCK_FIELD_NUMBER, ModelCodec::version));
   }
 
   private static Optional<ValueSummary> summary(ProtoReader in) throws UndecodableException {

@@ -2,6 +2,7 @@ package io.trefoil.core.model.table;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -15,18 +16,20 @@ import java.util.Optional;
 /// @param isDeleted whether the record is a tombstone
 /// @param expiresAtMillis when the value expires, in milliseconds since 1970; 0 for never
 /// @param summary the value's size and media type; present only in listings
+/// @param lock the version of the record's [KeyLock]; not in listings
 public record HeldKey(
     Key key,
     Ballot accepted,
     Version version,
     boolean isDeleted,
     long expiresAtMillis,
-    Optional<ValueSummary> summary) {
+    Optional<ValueSummary> summary,
+    Optional<Version> lock) {
 
-  /// A held key without a summary.
+  /// A held key without a summary or a lock.
   public HeldKey(
       Key key, Ballot accepted, Version version, boolean isDeleted, long expiresAtMillis) {
-    this(key, accepted, version, isDeleted, expiresAtMillis, Optional.empty());
+    this(key, accepted, version, isDeleted, expiresAtMillis, Optional.empty(), Optional.empty());
   }
 
   /// Describes a register, including a summary of its value. A locked key may have been written by
@@ -36,7 +39,7 @@ public record HeldKey(
   /// @param stored must have a record, and come from [StoredRegister#withoutContent]
   public static HeldKey summarizing(StoredRegister stored) {
     HeldKey held = of(stored);
-    if (stored.register().record().flatMap(Record::lock).isPresent()) {
+    if (held.lock.isPresent()) {
       return new HeldKey(held.key, held.accepted, held.version, false, 0);
     }
     Optional<ValueSummary> summary =
@@ -46,7 +49,13 @@ public record HeldKey(
             .flatMap(Record::value)
             .map(value -> new ValueSummary(stored.omittedBytes(), value.contentType()));
     return new HeldKey(
-        held.key, held.accepted, held.version, held.isDeleted, held.expiresAtMillis, summary);
+        held.key,
+        held.accepted,
+        held.version,
+        held.isDeleted,
+        held.expiresAtMillis,
+        summary,
+        held.lock);
   }
 
   /// Describes a register, without a summary.
@@ -60,7 +69,9 @@ public record HeldKey(
         register.accepted(),
         record.version(),
         record.value().isEmpty(),
-        record.expiresAtMillis());
+        record.expiresAtMillis(),
+        Optional.empty(),
+        record.lock().map(KeyLock::version));
   }
 
   /// Whether a client sees a value at that time.

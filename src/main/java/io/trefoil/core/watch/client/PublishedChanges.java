@@ -120,7 +120,8 @@ final class PublishedChanges {
   /// a voter has reported a version of the key, it is the second case, and watchers must be told of
   /// the deletion. They get the tombstone's version if a voter has reported that. Otherwise the
   /// record's ballot serves as the version, because it lies between the earlier and the later
-  /// writes.
+  /// writes. For a locked key, only the lock's version does, because the next write has a version
+  /// that the lock has reserved.
   ///
   /// @param written the report with the latest version of the key
   private static HeldKey withVersion(HeldKey held, HeldKey written) {
@@ -130,7 +131,8 @@ final class PublishedChanges {
     return written.isDeleted() && held.accepted().above(written.version().ballot())
         ? new HeldKey(
             held.key(), held.accepted(), written.version(), true, written.expiresAtMillis())
-        : new HeldKey(held.key(), held.accepted(), new Version(held.accepted()), true, 0);
+        : new HeldKey(
+            held.key(), held.accepted(), held.lock().orElse(new Version(held.accepted())), true, 0);
   }
 
   /// The changes that a resuming watcher has missed, in the order of their keys. An unseen change

@@ -1,11 +1,17 @@
 package io.trefoil.core.watch.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -14,6 +20,7 @@ import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,5 +63,28 @@ class PublishedChangesTest {
   void aLogWithAGapMayNotHaveShownIt() {
     assertEquals(1, missed("7-8x", "7-54"));
     assertEquals(0, missed("7-8x", "7-55"));
+  }
+
+  /// One voter has reported a transaction's write. Then a quorum accepts the locked, empty key
+  /// again, and only later the write.
+  @Test
+  void aLockedKeyWithoutAVersionIsOlderThanItsTransactionsWrite() {
+    var key = new Key("new");
+    var lock =
+        new KeyLock(
+            new TransactionId(1, ONE, 1), new Version(ballotAt(10)), Optional.empty(), List.of());
+    var write = new HeldKey(key, ballotAt(11), lock.versionAfter(Version.NONE), false, 0);
+    var locked =
+        Register.accepting(
+            ballotAt(12), Record.tombstone(Version.NONE).withLock(Optional.of(lock)));
+
+    var told =
+        published.add(new Chosen(HeldKey.of(new StoredRegister(key, locked)), write, Map.of(), 2));
+
+    assertTrue(told.orElseThrow().version().compareTo(write.version()) < 0);
+  }
+
+  private static Ballot ballotAt(long time) {
+    return new Ballot(1, new HybridTimestamp(time), ONE, 4);
   }
 }
