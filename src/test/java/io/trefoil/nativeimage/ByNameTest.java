@@ -48,6 +48,8 @@ class ByNameTest {
           "api.http.SharedBody.response -> Response.ok",
           "api.http.ProblemAnswers.of -> ResponseBuilder.entity",
           "api.kv.BatchFormat.response -> Response.ok",
+          "api.snapshot.SnapshotResource.page -> Response.ok",
+          "api.snapshot.SnapshotResource.taken -> Response.ok",
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.

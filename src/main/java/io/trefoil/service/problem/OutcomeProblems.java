@@ -58,7 +58,7 @@ public final class OutcomeProblems {
       case TRANSACTION_TOO_LARGE ->
           unchanged(
               ProblemKind.VALUE_TOO_LARGE,
-              "A transaction may use 1,000 keys, read 4 MiB of values and write 1 MiB. With an"
+              "A transaction may use 1,000 keys, read 4 MiB of values and write 1 MiB. Over HTTP with an"
                   + " Idempotency-Key, the values that it returns count as written.");
       case TOO_LARGE ->
           unchanged(

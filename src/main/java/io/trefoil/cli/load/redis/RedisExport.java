@@ -12,6 +12,7 @@ import io.trefoil.service.problem.ProblemException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.Writer;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +64,9 @@ public final class RedisExport {
               .filter(each -> address.database().orElse(each.number) == each.number)
               .toList();
       if (databases.isEmpty()) {
-        throw new IOException("it reports no keys");
+        throw new IOException(
+            "it reports no keys"
+                + address.database().map(number -> " in database " + number).orElse(""));
       }
       try (Progress progress =
           Progress.of(console, "Reading", databases.stream().mapToLong(Database::keys).sum())) {
@@ -80,6 +83,8 @@ public final class RedisExport {
   private static String reason(Exception failure) {
     return switch (failure) {
       case EOFException _ -> "it has closed the connection";
+      case SocketTimeoutException _ ->
+          "it does not answer; check the port, and use rediss:// only for TLS";
       case UnknownHostException _ -> "there is no such host";
       case CommandException error when error.getMessage().startsWith("NOAUTH") ->
           "it needs a password; set REDISCLI_AUTH, or use redis://:PASSWORD@HOST";
