@@ -2,6 +2,7 @@ package io.trefoil.simulation.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
@@ -15,8 +16,10 @@ import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +62,23 @@ class TransfersTest {
     cluster.await(Duration.ofSeconds(5), "transfers go on", () -> served[0] > 5 && served[1] > 5);
 
     assertTrue(longestNanos < 1_200_000_000, () -> "virtual ns: " + longestNanos);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 20", "300, 60"})
+  void aFrozenCoordinatorOfManyKeysCostsAReaderAboutASecond(int accounts, int afterMillis) {
+    List<Key> keys = IntStream.range(0, accounts).mapToObj(TransfersTest::account).toList();
+    var write = new OperationList(keys.stream().map(key -> Request.of(add(key, 1))).toList());
+    cluster.world.ask(cluster.world.host(2), Request.of(write), _ -> {});
+    cluster.run(Duration.ofMillis(afterMillis));
+    cluster.world.apply(new Fault.Pause(2));
+
+    var read = new OperationList(keys.stream().map(key -> Request.of(Cluster.get(key))).toList());
+    List<Optional<Outcome>> answers = new ArrayList<>();
+
+    cluster.world.ask(cluster.world.host(0), Request.of(read).within(8_000), answers::add);
+    cluster.await(Duration.ofMillis(1_300), "the read ends", () -> !answers.isEmpty());
+    assertInstanceOf(Outcome.Transacted.class, answers.getFirst().orElseThrow());
   }
 
   /// Three more clients read one account, write one, and read all.

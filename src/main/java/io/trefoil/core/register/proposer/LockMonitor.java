@@ -11,9 +11,11 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 
 /// Watches the locks that this node's proposer has seen, so that none stays for ever.
 ///
@@ -27,6 +29,7 @@ import java.util.Optional;
 public final class LockMonitor {
   static final Duration TICK = Duration.ofMillis(100);
   static final int MAX_SILENT_TICKS = 5;
+  private static final int MAX_GIVEN_UP = 256;
 
   private final ProposerContext context;
   private final Map<Key, Watched> watched = new LinkedHashMap<>();
@@ -34,6 +37,10 @@ public final class LockMonitor {
   /// The transactions that were asked at the last tick, and whether each is running, if it has
   /// answered.
   private Map<TransactionId, Optional<Boolean>> answers = new LinkedHashMap<>();
+
+  /// The latest transactions that were given up. Their other locks are often found later, a few at
+  /// a time, and need not wait again.
+  private final SequencedSet<TransactionId> givenUp = new LinkedHashSet<>();
 
   private boolean isTicking;
 
@@ -95,10 +102,14 @@ public final class LockMonitor {
       lock.silentTicks = isRunning.isPresent() ? 1 : lock.silentTicks + 1;
       if (!isRunning.orElseGet(() -> mayBeRunning(lock, turn))) {
         watched.remove(lock.id.key());
+        givenUp.addLast(lock.owner);
         abandoned.computeIfAbsent(lock.primary, _ -> new ArrayList<>()).add(lock.id);
       } else if (!isNew) {
         asked.put(lock.owner, Optional.empty());
       }
+    }
+    while (givenUp.size() > MAX_GIVEN_UP) {
+      givenUp.removeFirst();
     }
     answers = asked;
     asked.keySet().forEach(owner -> inquire(owner, false, turn));
@@ -110,7 +121,7 @@ public final class LockMonitor {
   /// An overloaded coordinator answers late. Aborting its transactions would only add to its load.
   private boolean mayBeRunning(Watched lock, RegisterTurn turn) {
     long sinceNanos = turn.nanos() - MAX_SILENT_TICKS * TICK.toNanos();
-    return lock.silentTicks < MAX_SILENT_TICKS
+    return lock.silentTicks < MAX_SILENT_TICKS && !givenUp.contains(lock.owner)
         || context.trips().showsLife(lock.owner.coordinator(), sinceNanos, turn.now());
   }
 
