@@ -71,7 +71,10 @@ public final class TransactionCommand extends ResultCommand {
         JsonParser parser = new ObjectMapper().createParser(in)) {
       parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       while (parser.nextToken() != null) {
-        operations.add(parser.readValueAsTree());
+        JsonNode next = parser.readValueAsTree();
+        boolean isHttpBody = next.size() == 1 && next.path("operations").isArray();
+        operations.addAll(
+            isHttpBody ? next.path("operations").valueStream().toList() : List.of(next));
       }
     } catch (JsonProcessingException e) {
       String where = e.getLocation() == null ? "the input" : "line " + e.getLocation().getLineNr();

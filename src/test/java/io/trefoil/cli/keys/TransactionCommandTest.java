@@ -52,6 +52,15 @@ class TransactionCommandTest {
   }
 
   @Test
+  void theBodyOfAnHttpRequestIsTakenToo() {
+    assertEquals(
+        0,
+        run("transaction", "{'operations':[{'method':'POST','key':'cli-tx/f','add':7}]}"),
+        console.err());
+    assertEquals("done cli-tx/f: 7\n", console.out());
+  }
+
+  @Test
   void anAdditionStaysInItsBounds() {
     assertEquals(1, run("add cli-tx/e -3 --min -2", ""));
     assertEquals(1, run("add cli-tx/e 3 --max 2", ""));
