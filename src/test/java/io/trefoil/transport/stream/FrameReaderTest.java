@@ -57,7 +57,7 @@ class FrameReaderTest {
 
   @Test
   void aPacketLargerThanTheFirstArrayComesOutWhole() {
-    var packet = new byte[3 * WireLimits.PACKET_BYTES];
+    var packet = new byte[WireLimits.MAP_PACKET_BYTES];
     new Random(2).nextBytes(packet);
 
     assertTrue(reader.read(Buffer.buffer().appendInt(packet.length)));
