@@ -14,7 +14,7 @@ void main(String[] arguments) throws Exception {
   String key = "made/a b";
   String time = "60s";
 
-  keys.createValue(key, null, null, null, null, null, null, time, "first");
+  keys.createValue(key, null, null, null, null, null, null, null, null, time, "first");
   keys.putValue(key, null, null, null, null, "1h", time, "grün");
   IO.println("get: " + Files.readString(keys.getValue(key, null, null, time).toPath()));
 

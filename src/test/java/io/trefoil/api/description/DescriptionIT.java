@@ -119,11 +119,12 @@ class DescriptionIT {
               "deleteValue 204",
               "listKeys 200",
               "watchKeys 200",
-              "runBatch 200"),
+              "runBatch 200",
+              "runTransaction 200"),
           answers);
       assertEquals("hello", body(operations.nth(2)));
       assertTrue(body(operations.nth(5)).contains("\"ready\""));
-      assertTrue(body(operations.last()).contains("bonjour"));
+      assertTrue(body(operations.nth(7)).contains("bonjour"));
     }
   }
 
