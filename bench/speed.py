@@ -71,7 +71,7 @@ def speed(options):
             if load.transfer:
                 for cluster in clusters:
                     trial(cluster, load._replace(transfer=False, fill=True, add=OPENING_BALANCE))
-                    warm_up(cluster, [load], options.warm_up / 3)  # No other cell runs the code of transactions.
+                    warm_up(cluster, [load], options.warm_up)  # No other cell runs the code of transactions.
             # Where one request takes long, the beginning of a trial would weigh too much.
             seconds = options.seconds * (2 if cell in ("mixed-1000", "large-16") else 1)
             yield from row(cell, lambda cluster: trial(cluster, load, seconds), options.rounds)

@@ -18,6 +18,7 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The steps of a scripted case with transactions. Nodes 0, 1 and 2 vote for all keys.
 abstract class TransactionScript extends RegisterScript {
@@ -89,6 +90,8 @@ abstract class TransactionScript extends RegisterScript {
   }
 
   boolean isLocked(Key key) {
-    return network.site(1).register(key).record().flatMap(Record::lock).isPresent();
+    return Stream.of(1, 2)
+        .anyMatch(
+            voter -> network.site(voter).register(key).record().flatMap(Record::lock).isPresent());
   }
 }

@@ -16,6 +16,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.operation.TransactionStep.Commit;
 import io.trefoil.core.operation.TransactionStep.Release;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -208,5 +210,34 @@ class TransactionsTest extends TransactionScript {
     assertEquals(TOO_LARGE, ask(transaction(put(A, Value.MAX_BYTES), put(B, 1)), ALL));
     assertFalse(isLocked(A));
     assertEquals(List.of("-2", "2"), balances(ALL));
+  }
+
+  @Test
+  void locksGoToAQuorumAndReleasesToAllVoters() {
+    committed(ask(transfer(1), ALL));
+    Held held = freezeAt(step(TransactionStep.Release.class, B), transfer(5), 3);
+    for (Key key : List.of(A, B)) {
+      assertEquals(2, records(key).filter(record -> record.lock().isPresent()).count());
+    }
+
+    committed(release(held, ALL));
+    network.run(2_000, connect(ALL));
+    for (Key key : List.of(A, B)) {
+      assertEquals(1, records(key).distinct().count());
+    }
+  }
+
+  @Test
+  void aLockGoesToTheThirdVoterIfTheSecondIsSilent() {
+    committed(ask(transfer(1), ALL));
+    for (int silent : List.of(1, 2)) {
+      isLost = packet -> RegisterNetwork.from(packet) == silent;
+      committed(ask(transfer(1), ALL));
+    }
+  }
+
+  private Stream<Record> records(Key key) {
+    return Stream.of(0, 1, 2)
+        .map(voter -> network.site(voter).register(key).record().orElseThrow());
   }
 }

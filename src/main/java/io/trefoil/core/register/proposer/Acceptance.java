@@ -29,6 +29,17 @@ import java.util.function.BooleanSupplier;
 /// ([Rule#ACCEPT_OWN_FIRST_WRITE_LAST]).
 final class Acceptance extends RoundTrip {
 
+  /// Which voters are asked first.
+  enum Mode {
+    /// All that can keep up.
+    ORDINARY,
+    /// The other voters, because only this node has promised.
+    FIRST_WRITE,
+    /// Only the nearest quorum, unless it is late or refuses. This is for a state that the next
+    /// round replaces anyway (Moraru et al., EPaxos, 2013).
+    THRIFTY
+  }
+
   /// Exactly one of the two is called.
   ///
   /// @param chosen a quorum has accepted
@@ -39,6 +50,7 @@ final class Acceptance extends RoundTrip {
   private final ProposerContext context;
   private final Term term;
   private final Proposal proposal;
+  private final Mode mode;
 
   /// Whether phase 1 still needs a second voter.
   private boolean ifEmpty;
@@ -49,19 +61,19 @@ final class Acceptance extends RoundTrip {
   private BooleanSupplier mayLinger = () -> false;
   private Runnable lingered = () -> {};
 
-  /// @param isFirstWrite whether only this node has promised
   Acceptance(
       ProposerContext context,
       Topic topic,
       Term term,
       Proposal proposal,
-      boolean isFirstWrite,
+      Mode mode,
       Listener listener) {
     super(context.trips(), topic);
     this.context = context;
     this.term = term;
     this.proposal = proposal;
-    this.ifEmpty = isFirstWrite;
+    this.mode = mode;
+    this.ifEmpty = mode == Mode.FIRST_WRITE;
     this.listener = listener;
   }
 
@@ -87,6 +99,9 @@ final class Acceptance extends RoundTrip {
   /// A repair must reach every voter. Other proposals leave out a voter that cannot keep up.
   @Override
   protected List<NodeId> recipients() {
+    if (mode == Mode.THRIFTY) {
+      return trips.live().nearestQuorumOf(tally.voters());
+    }
     List<NodeId> voters =
         proposal.isRepair() ? super.recipients() : trips.live().withRoomOf(tally.voters());
     return mayAsk(context.self()) ? voters : trips.live().othersOf(voters);
@@ -114,6 +129,9 @@ final class Acceptance extends RoundTrip {
     if (!mayAsk(context.self()) && !tally.granted().isEmpty()) {
       ifEmpty = false;
       askAlso(context.self(), turn);
+    }
+    if (mode == Mode.THRIFTY && tally.isRefused()) {
+      askOthers(turn);
     }
     if (!isChosen() && tally.isQuorum()) {
       choose(turn);

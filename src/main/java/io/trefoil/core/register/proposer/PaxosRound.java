@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Outcome;
@@ -230,9 +231,22 @@ final class PaxosRound {
         new Acceptance.Listener(
             (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
             this::failed);
-    ask(
-        new Acceptance(context, work.topic(), term, evaluation.proposal(), isFirstWrite, listener),
-        turn);
+    Proposal next = evaluation.proposal();
+    ask(new Acceptance(context, work.topic(), term, next, modeFor(next.record()), listener), turn);
+  }
+
+  /// A transaction's lock or decision lasts for milliseconds, and its release goes to all voters.
+  /// So unless the round also has a new value, the voters beyond a quorum are spared.
+  private Acceptance.Mode modeFor(Record next) {
+    if (isFirstWrite) {
+      return Acceptance.Mode.FIRST_WRITE;
+    }
+    boolean onlyLocks =
+        next.lock().isPresent()
+            && state.record().filter(before -> before.version().equals(next.version())).isPresent();
+    return onlyLocks && work.audience() == QuorumCall.Audience.NEAREST
+        ? Acceptance.Mode.THRIFTY
+        : Acceptance.Mode.ORDINARY;
   }
 
   /// No quorum granted a question. Ends the term, and notes which ballot the next one has to beat.

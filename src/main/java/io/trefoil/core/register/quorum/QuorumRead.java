@@ -25,6 +25,9 @@ public abstract class QuorumRead extends RoundTrip {
 
   private final OperationKind kind;
 
+  /// Whether a voter has been late. If the others then disagree, it is not waited for again.
+  private boolean wasLate;
+
   /// @param kind why the voters are asked, for their logs
   protected QuorumRead(RoundTrips trips, Topic topic, OperationKind kind) {
     super(trips, topic);
@@ -57,6 +60,7 @@ public abstract class QuorumRead extends RoundTrip {
 
   @Override
   protected void advance(boolean late, RegisterTurn turn) {
+    wasLate |= late;
     if (!tally.isQuorum()) {
       return;
     }
@@ -74,7 +78,7 @@ public abstract class QuorumRead extends RoundTrip {
             .isEmpty()) {
       close(turn);
       found(newest.filter(record -> record.visibleAt(wallMillis)), turn);
-    } else if (isChosen || late || trips.live().haveAnswered(tally)) {
+    } else if (isChosen || wasLate || trips.live().haveAnswered(tally)) {
       close(turn);
       undecided(turn);
     } else {
