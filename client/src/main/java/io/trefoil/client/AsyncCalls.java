@@ -90,12 +90,20 @@ final class AsyncCalls {
       T value = call.get();
       callbacks.execute(
           () -> {
-            if (!result.complete(value) && value instanceof Watch unwanted) {
-              unwanted.close();
+            if (!result.complete(value)) {
+              discard(value);
             }
           });
     } catch (RuntimeException | Error e) {
       fail(result, e);
+    }
+  }
+
+  private static void discard(Object unwanted) {
+    if (unwanted instanceof Watch watch) {
+      watch.close();
+    } else if (unwanted instanceof LiveMap<?> map) {
+      map.close();
     }
   }
 

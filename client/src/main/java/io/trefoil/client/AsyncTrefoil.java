@@ -30,64 +30,32 @@ public final class AsyncTrefoil {
     return calls.start(store, timed -> timed.get(key));
   }
 
-  /** See {@link Trefoil#put(String, String)}. */
-  public CompletableFuture<Written> put(String key, String text) {
-    return put(key, text, WriteOptions.defaults());
+  /** See {@link Trefoil#get(String, Class)}. */
+  public <T> CompletableFuture<Optional<T>> get(String key, Class<T> type) {
+    return calls.start(store, timed -> timed.get(key, type));
   }
 
-  /** See {@link Trefoil#put(String, String, WriteOptions)}. */
-  public CompletableFuture<Written> put(String key, String text, WriteOptions options) {
-    return put(key, Value.of(text), options);
-  }
-
-  /** See {@link Trefoil#put(String, byte[])}. */
-  public CompletableFuture<Written> put(String key, byte[] bytes) {
-    return put(key, bytes, WriteOptions.defaults());
-  }
-
-  /** See {@link Trefoil#put(String, byte[], WriteOptions)}. */
-  public CompletableFuture<Written> put(String key, byte[] bytes, WriteOptions options) {
-    return put(key, Value.of(bytes), options);
-  }
-
-  /** See {@link Trefoil#put(String, Value)}. */
-  public CompletableFuture<Written> put(String key, Value value) {
+  /** See {@link Trefoil#put(String, Object)}. */
+  public CompletableFuture<Written> put(String key, Object value) {
     return put(key, value, WriteOptions.defaults());
   }
 
-  /** See {@link Trefoil#put(String, Value, WriteOptions)}. */
-  public CompletableFuture<Written> put(String key, Value value, WriteOptions options) {
-    return calls.start(store.timed(options), timed -> timed.put(key, value, options.untimed()));
+  /** See {@link Trefoil#put(String, Object, WriteOptions)}. */
+  public CompletableFuture<Written> put(String key, Object value, WriteOptions options) {
+    Value encoded = store.encode(value);
+    return calls.start(store.timed(options), timed -> timed.put(key, encoded, options.untimed()));
   }
 
-  /** See {@link Trefoil#create(String, String)}. */
-  public CompletableFuture<Written> create(String key, String text) {
-    return create(key, text, WriteOptions.defaults());
-  }
-
-  /** See {@link Trefoil#create(String, String, WriteOptions)}. */
-  public CompletableFuture<Written> create(String key, String text, WriteOptions options) {
-    return create(key, Value.of(text), options);
-  }
-
-  /** See {@link Trefoil#create(String, byte[])}. */
-  public CompletableFuture<Written> create(String key, byte[] bytes) {
-    return create(key, bytes, WriteOptions.defaults());
-  }
-
-  /** See {@link Trefoil#create(String, byte[], WriteOptions)}. */
-  public CompletableFuture<Written> create(String key, byte[] bytes, WriteOptions options) {
-    return create(key, Value.of(bytes), options);
-  }
-
-  /** See {@link Trefoil#create(String, Value)}. */
-  public CompletableFuture<Written> create(String key, Value value) {
+  /** See {@link Trefoil#create(String, Object)}. */
+  public CompletableFuture<Written> create(String key, Object value) {
     return create(key, value, WriteOptions.defaults());
   }
 
-  /** See {@link Trefoil#create(String, Value, WriteOptions)}. */
-  public CompletableFuture<Written> create(String key, Value value, WriteOptions options) {
-    return calls.start(store.timed(options), timed -> timed.create(key, value, options.untimed()));
+  /** See {@link Trefoil#create(String, Object, WriteOptions)}. */
+  public CompletableFuture<Written> create(String key, Object value, WriteOptions options) {
+    Value encoded = store.encode(value);
+    return calls.start(
+        store.timed(options), timed -> timed.create(key, encoded, options.untimed()));
   }
 
   /** See {@link Trefoil#delete(String)}. */
@@ -140,6 +108,19 @@ public final class AsyncTrefoil {
       String key, Function<Optional<Entry>, Value> function, WriteOptions options) {
     return calls.start(
         store.timed(options), timed -> timed.update(key, function, options.untimed()));
+  }
+
+  /** See {@link Trefoil#update(String, Class, Function)}. */
+  public <T> CompletableFuture<T> update(
+      String key, Class<T> type, Function<Optional<T>, T> function) {
+    return update(key, type, function, WriteOptions.defaults());
+  }
+
+  /** See {@link Trefoil#update(String, Class, Function, WriteOptions)}. */
+  public <T> CompletableFuture<T> update(
+      String key, Class<T> type, Function<Optional<T>, T> function, WriteOptions options) {
+    return calls.start(
+        store.timed(options), timed -> timed.update(key, type, function, options.untimed()));
   }
 
   /** See {@link Trefoil#run(Operation)}. */
@@ -205,10 +186,34 @@ public final class AsyncTrefoil {
     return calls.start(store, timed -> timed.watch(key, listener, options));
   }
 
+  /** See {@link Trefoil#watch(String, Class, TypedListener, Watch.Option...)}. */
+  public <T> CompletableFuture<Watch> watch(
+      String key, Class<T> type, TypedListener<T> listener, Watch.Option... options) {
+    return calls.start(store, timed -> timed.watch(key, type, listener, options));
+  }
+
   /** See {@link Trefoil#watchPrefix(String, WatchListener, Watch.Option...)}. */
   public CompletableFuture<Watch> watchPrefix(
       String prefix, WatchListener listener, Watch.Option... options) {
     return calls.start(store, timed -> timed.watchPrefix(prefix, listener, options));
+  }
+
+  /** See {@link Trefoil#watchPrefix(String, Class, TypedListener, Watch.Option...)}. */
+  public <T> CompletableFuture<Watch> watchPrefix(
+      String prefix, Class<T> type, TypedListener<T> listener, Watch.Option... options) {
+    return calls.start(store, timed -> timed.watchPrefix(prefix, type, listener, options));
+  }
+
+  /** See {@link Trefoil#liveMap(String, Class)}. */
+  public <T> CompletableFuture<LiveMap<T>> liveMap(String prefix, Class<T> type) {
+    return liveMap(prefix, type, (key, value) -> {});
+  }
+
+  /** See {@link Trefoil#liveMap(String, Class, TypedListener)}. */
+  public <T> CompletableFuture<LiveMap<T>> liveMap(
+      String prefix, Class<T> type, TypedListener<T> listener) {
+    // The map's later listings need the whole timeout, not what is left of this call's.
+    return calls.start(store, timed -> store.liveMap(prefix, type, listener));
   }
 
   /**
@@ -221,5 +226,14 @@ public final class AsyncTrefoil {
   public <T> CompletableFuture<T> list(
       String prefix, ListOptions options, Function<Stream<ListedKey>, T> reader) {
     return calls.start(store, timed -> reader.apply(timed.list(prefix, options)));
+  }
+
+  /** Like {@link #list(String,ListOptions,Function)}, with the values as objects. */
+  public <T, R> CompletableFuture<R> list(
+      String prefix,
+      Class<T> type,
+      ListOptions options,
+      Function<Stream<TypedEntry<T>>, R> reader) {
+    return calls.start(store, timed -> reader.apply(timed.list(prefix, type, options)));
   }
 }

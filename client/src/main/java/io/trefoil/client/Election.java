@@ -3,7 +3,6 @@ package io.trefoil.client;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -12,8 +11,6 @@ import java.util.function.Consumer;
  * by closing its {@link HeldLock}. This object is immutable.
  */
 public final class Election {
-
-  private static final long PAUSE_MILLIS = 500;
 
   private final Lock lock;
 
@@ -95,24 +92,11 @@ public final class Election {
 
     @Override
     public void onBegin() {
-      Optional<String> leader = leaderAfterAnyOutage();
+      Optional<String> leader = leader();
       if (!hasTold || !leader.equals(told)) {
         hasTold = true;
         told = leader;
         listener.accept(leader);
-      }
-    }
-
-    private Optional<String> leaderAfterAnyOutage() {
-      while (true) {
-        try {
-          return leader();
-        } catch (TrefoilException e) {
-          if (!e.problem().isPassing()) {
-            throw e;
-          }
-          LockSupport.parkNanos(Duration.ofMillis(PAUSE_MILLIS).toNanos());
-        }
       }
     }
   }

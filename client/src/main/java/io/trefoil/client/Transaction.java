@@ -42,19 +42,26 @@ public final class Transaction {
         : read.computeIfAbsent(key, store.until(deadline)::get).map(Entry::value);
   }
 
-  /** Writes a text, as {@code text/plain} in UTF-8, and removes the key's expiry. */
-  public void put(String key, String text) {
-    put(key, Value.of(text));
+  /**
+   * Like {@link #get(String)}, but returns the value as an object; see {@link
+   * Trefoil#get(String,Class)}.
+   */
+  public <T> Optional<T> get(String key, Class<T> type) {
+    return get(key).map(value -> store.codec.decode(key, value, type));
   }
 
-  /** Writes a value, and removes the key's expiry. */
-  public void put(String key, Value value) {
-    write(Operation.put(key, value), Optional.of(value));
+  /** Writes a value, and removes the key's expiry; see {@link Trefoil#put(String,Object)}. */
+  public void put(String key, Object value) {
+    put(key, store.encode(value), WriteOptions.defaults());
   }
 
   /** Writes a value that expires this long after the commit. */
-  public void put(String key, Value value, Duration ttl) {
-    write(Operation.put(key, value).with(WriteOptions.defaults().ttl(ttl)), Optional.of(value));
+  public void put(String key, Object value, Duration ttl) {
+    put(key, store.encode(value), WriteOptions.defaults().ttl(ttl));
+  }
+
+  private void put(String key, Value value, WriteOptions options) {
+    write(Operation.put(key, value).with(options), Optional.of(value));
   }
 
   /** Deletes the key's value, if it has one. */

@@ -2,13 +2,13 @@ package io.trefoil.client;
 
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,6 +26,14 @@ import java.util.stream.Stream;
  * <p>Calls block until they have an outcome. They fail over between the nodes and retry, as far as
  * that is safe, until the timeout, which is 30 s by default. {@link #async} offers the same calls
  * without blocking.
+ *
+ * <h2>Typed values</h2>
+ *
+ * <p>A value may be any object. A {@code String} is stored as text in UTF-8, and a {@code byte[]}
+ * or a {@link Value} as it is. Anything else is stored as JSON, by the {@link
+ * TrefoilBuilder#objectMapper}; if that fails, the call throws {@link IllegalArgumentException}.
+ * The methods that take a {@code Class} do the reverse, and throw {@link MalformedValueException}
+ * if a value does not fit it.
  *
  * <h2>Errors</h2>
  *
@@ -47,6 +55,7 @@ public final class Trefoil implements AutoCloseable {
   private final Transport transport;
   private final AsyncCalls calls;
   final KeyQueues queues;
+  final ValueCodec codec;
 
   /**
    * Limits how many lock waiters of this client list their queues at once. Many waiters would
@@ -54,7 +63,8 @@ public final class Trefoil implements AutoCloseable {
    */
   final Semaphore queueListings;
 
-  Trefoil(Transport transport) {
+  Trefoil(Transport transport, ValueCodec codec) {
+    this.codec = codec;
     this.transport = transport;
     this.queues = new KeyQueues();
     this.calls = new AsyncCalls();
@@ -65,6 +75,7 @@ public final class Trefoil implements AutoCloseable {
     this.transport = origin.transport.withTimeout(timeout);
     this.queues = origin.queues;
     this.calls = origin.calls;
+    this.codec = origin.codec;
     this.queueListings = origin.queueListings;
   }
 
@@ -109,36 +120,23 @@ public final class Trefoil implements AutoCloseable {
     return unlessAbsent(run(Operation.get(key)));
   }
 
-  /** Writes a text, as {@code text/plain} in UTF-8. See {@link #put(String,Value,WriteOptions)}. */
-  public Written put(String key, String text) {
-    return put(key, text, WriteOptions.defaults());
+  /** Like {@link #get(String)}, but returns the value as an object. */
+  public <T> Optional<T> get(String key, Class<T> type) {
+    return get(key).map(entry -> decode(entry, type));
   }
 
-  /**
-   * Writes a text, as {@code text/plain} in UTF-8, with options. See {@link
-   * #put(String,Value,WriteOptions)}.
-   */
-  public Written put(String key, String text, WriteOptions options) {
-    return put(key, Value.of(text), options);
+  /** Converts an object as {@link #put(String,Object)} does, for an {@link Operation}. */
+  public Value encode(Object value) {
+    return codec.encode(value);
   }
 
-  /**
-   * Writes bytes, as {@code application/octet-stream}. See {@link #put(String,Value,WriteOptions)}.
-   */
-  public Written put(String key, byte[] bytes) {
-    return put(key, bytes, WriteOptions.defaults());
+  /** Converts an entry's value as {@link #get(String,Class)} does. */
+  public <T> T decode(Entry entry, Class<T> type) {
+    return codec.decode(entry.key(), entry.value(), type);
   }
 
-  /**
-   * Writes bytes, as {@code application/octet-stream}, with options. See {@link
-   * #put(String,Value,WriteOptions)}.
-   */
-  public Written put(String key, byte[] bytes, WriteOptions options) {
-    return put(key, Value.of(bytes), options);
-  }
-
-  /** Writes a value, without options. See {@link #put(String,Value,WriteOptions)}. */
-  public Written put(String key, Value value) {
+  /** Writes a value, without options. See {@link #put(String,Object,WriteOptions)}. */
+  public Written put(String key, Object value) {
     return put(key, value, WriteOptions.defaults());
   }
 
@@ -149,46 +147,14 @@ public final class Trefoil implements AutoCloseable {
    * @return the new version and its fencing token
    * @throws RefusedException if a condition in the options does not hold
    */
-  public Written put(String key, Value value, WriteOptions options) {
-    return run(Operation.put(key, value).with(options)).orThrow();
+  public Written put(String key, Object value, WriteOptions options) {
+    return run(Operation.put(key, encode(value)).with(options)).orThrow();
   }
 
   /**
-   * Creates a key with a text, as {@code text/plain} in UTF-8. See {@link
-   * #create(String,Value,WriteOptions)}.
+   * Creates a key with a value, without options. See {@link #create(String,Object,WriteOptions)}.
    */
-  public Written create(String key, String text) {
-    return create(key, text, WriteOptions.defaults());
-  }
-
-  /**
-   * Creates a key with a text, as {@code text/plain} in UTF-8, with options. See {@link
-   * #create(String,Value,WriteOptions)}.
-   */
-  public Written create(String key, String text, WriteOptions options) {
-    return create(key, Value.of(text), options);
-  }
-
-  /**
-   * Creates a key with bytes, as {@code application/octet-stream}. See {@link
-   * #create(String,Value,WriteOptions)}.
-   */
-  public Written create(String key, byte[] bytes) {
-    return create(key, bytes, WriteOptions.defaults());
-  }
-
-  /**
-   * Creates a key with bytes, as {@code application/octet-stream}, with options. See {@link
-   * #create(String,Value,WriteOptions)}.
-   */
-  public Written create(String key, byte[] bytes, WriteOptions options) {
-    return create(key, Value.of(bytes), options);
-  }
-
-  /**
-   * Creates a key with a value, without options. See {@link #create(String,Value,WriteOptions)}.
-   */
-  public Written create(String key, Value value) {
+  public Written create(String key, Object value) {
     return create(key, value, WriteOptions.defaults());
   }
 
@@ -199,8 +165,8 @@ public final class Trefoil implements AutoCloseable {
    * @return the new version and its fencing token
    * @throws RefusedException if the key already has a value
    */
-  public Written create(String key, Value value, WriteOptions options) {
-    return run(Operation.create(key, value).with(options)).orThrow();
+  public Written create(String key, Object value, WriteOptions options) {
+    return run(Operation.create(key, encode(value)).with(options)).orThrow();
   }
 
   /**
@@ -312,6 +278,29 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
+   * Like {@link #update(String,Function)}, with the values as objects.
+   *
+   * @return the object that was written
+   */
+  public <T> T update(String key, Class<T> type, Function<Optional<T>, T> function) {
+    return update(key, type, function, WriteOptions.defaults());
+  }
+
+  /** Like {@link #update(String,Function,WriteOptions)}, with the values as objects. */
+  public <T> T update(
+      String key, Class<T> type, Function<Optional<T>, T> function, WriteOptions options) {
+    var last = new AtomicReference<T>();
+    update(
+        key,
+        found -> {
+          last.set(function.apply(found.map(entry -> decode(entry, type))));
+          return encode(last.get());
+        },
+        options);
+    return last.get();
+  }
+
+  /**
    * Executes one operation, and returns its outcome as a value instead of throwing a {@link
    * TrefoilException}.
    */
@@ -410,6 +399,27 @@ public final class Trefoil implements AutoCloseable {
     return Pages.keys(this, prefix, options).flatMap(List::stream);
   }
 
+  /** Like {@link #list(String)}, with the values as objects. */
+  public <T> Stream<TypedEntry<T>> list(String prefix, Class<T> type) {
+    return list(prefix, type, ListOptions.defaults());
+  }
+
+  /**
+   * Like {@link #list(String,Class)}, with options. Folders are left out, because they have no
+   * value.
+   */
+  public <T> Stream<TypedEntry<T>> list(String prefix, Class<T> type, ListOptions options) {
+    return list(prefix, options.values())
+        .filter(each -> !each.isFolder())
+        .map(
+            each ->
+                new TypedEntry<>(
+                    each.key(),
+                    codec.decode(each.key(), each.value().orElseThrow(), type),
+                    each.version(),
+                    each.expires()));
+  }
+
   /**
    * Counts the keys that begin with a prefix. This may take several requests, each with its own
    * timeout, and the result is not a snapshot.
@@ -457,8 +467,16 @@ public final class Trefoil implements AutoCloseable {
    * @throws NotDoneException if a node refuses the watch, or none begins it within the timeout
    */
   public Watch watch(String key, WatchListener listener, Watch.Option... options) {
-    return Watch.start(
-        this, "key=" + KeyPath.parameter(Operation.checked(key)), listener, List.of(options));
+    return Watch.start(this, Watch.keyScope(key), listener, listener::onChange, List.of(options));
+  }
+
+  /**
+   * Watches one key, with its values as objects. A malformed value goes to {@link
+   * WatchLifecycle#onListenerError}, and the watch continues.
+   */
+  public <T> Watch watch(
+      String key, Class<T> type, TypedListener<T> listener, Watch.Option... options) {
+    return Watch.typed(this, Watch.keyScope(key), type, listener, List.of(options));
   }
 
   /**
@@ -467,7 +485,38 @@ public final class Trefoil implements AutoCloseable {
    * @param prefix empty for all keys
    */
   public Watch watchPrefix(String prefix, WatchListener listener, Watch.Option... options) {
-    return Watch.start(this, "prefix=" + KeyPath.parameter(prefix), listener, List.of(options));
+    return Watch.start(
+        this, Watch.prefixScope(prefix), listener, listener::onChange, List.of(options));
+  }
+
+  /**
+   * Like {@link #watch(String,Class,TypedListener,Watch.Option...)}, for all keys that begin with a
+   * prefix.
+   */
+  public <T> Watch watchPrefix(
+      String prefix, Class<T> type, TypedListener<T> listener, Watch.Option... options) {
+    return Watch.typed(this, Watch.prefixScope(prefix), type, listener, List.of(options));
+  }
+
+  /**
+   * Copies the keys that begin with a prefix into a map, which a watch then keeps current. This
+   * returns when the map is filled.
+   *
+   * @return the map, which must be closed
+   * @throws NotDoneException if the watch cannot begin, or the first listing fails
+   */
+  public <T> LiveMap<T> liveMap(String prefix, Class<T> type) {
+    return liveMap(prefix, type, (key, value) -> {});
+  }
+
+  /**
+   * Like {@link #liveMap(String,Class)}, with a listener.
+   *
+   * @param listener gets {@code onChange} once after each change of the map, including the first
+   *     keys, and {@code onBegin} after each listing. A failed {@code onChange} is not repeated
+   */
+  public <T> LiveMap<T> liveMap(String prefix, Class<T> type, TypedListener<T> listener) {
+    return LiveMap.open(this, prefix, type, listener);
   }
 
   /**

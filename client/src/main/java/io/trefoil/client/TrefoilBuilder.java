@@ -1,8 +1,10 @@
 package io.trefoil.client;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.RetryPolicy;
+import io.trefoil.client.http.Tls;
 import io.trefoil.client.http.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +24,7 @@ public final class TrefoilBuilder {
   private Optional<SSLContext> tls = Optional.empty();
   private Duration timeout = Duration.ofSeconds(30);
   private Duration retryTimeout = RetryPolicy.FOREVER;
+  private Optional<ObjectMapper> mapper = Optional.empty();
   private boolean isBulk;
   private InstantSource wallClock = InstantSource.system();
 
@@ -29,10 +32,12 @@ public final class TrefoilBuilder {
 
   /**
    * Adds nodes of the cluster. Each is {@code host:port} or a URL, and one string may hold several,
-   * separated by commas. The first node is asked first. The client does not discover other nodes.
+   * separated by commas. The first node is asked first. Every address of a host name counts as a
+   * node. The client discovers no other nodes.
    *
-   * <p>{@code host:port} means https if there is an {@link #sslContext}, or if a token would go to
-   * another machine. Otherwise it means http. To send a token unencrypted, write {@code http://}.
+   * <p>{@code host:port} means https if there is a {@link #caFile} or an {@link #sslContext}, or if
+   * a token would go to another machine. Otherwise it means http. To send a token unencrypted,
+   * write {@code http://}.
    *
    * @throws IllegalArgumentException if an address is malformed
    */
@@ -77,6 +82,25 @@ public final class TrefoilBuilder {
    */
   public TrefoilBuilder sslContext(SSLContext context) {
     tls = Optional.of(context);
+    return this;
+  }
+
+  /**
+   * Trusts the certificates in a PEM file for https, in addition to those that Java trusts. An
+   * example is the {@code ca.crt} of {@code trefoil init}. This replaces the {@link #sslContext}.
+   *
+   * @throws IllegalArgumentException if the file cannot be read, or has no certificate
+   */
+  public TrefoilBuilder caFile(Path file) {
+    return sslContext(Tls.context(null, Tls.trust(Optional.of(file)).getTrustManagers()));
+  }
+
+  /**
+   * Sets the mapper for typed values. The default has the Jackson modules of the class path, and
+   * ignores unknown fields.
+   */
+  public TrefoilBuilder objectMapper(ObjectMapper own) {
+    mapper = Optional.of(own);
     return this;
   }
 
@@ -147,6 +171,7 @@ public final class TrefoilBuilder {
             credentials,
             tls,
             new RetryPolicy(timeout, retryTimeout, isBulk),
-            wallClock));
+            wallClock),
+        new ValueCodec(mapper));
   }
 }

@@ -2,8 +2,10 @@ package io.trefoil.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.http.EventListener;
+import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,11 +14,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * A running watch, which reports changes to its {@link WatchListener} until the watch or its client
  * is closed. If its node dies or freezes, it resumes at another node, and it keeps trying through
- * any outage. It ends with an error only if a node refuses it or the listener throws.
+ * any outage. It ends with an error only if a node refuses it, or {@link
+ * WatchLifecycle#onListenerError} throws.
  */
 public final class Watch implements AutoCloseable {
 
@@ -31,24 +36,57 @@ public final class Watch implements AutoCloseable {
     NO_WAIT
   }
 
-  private final WatchListener listener;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+  private final WatchLifecycle listener;
+  private final Consumer<Change> changes;
+  private final Trefoil store;
   private final Thread thread;
   private final CompletableFuture<Void> begun = new CompletableFuture<>();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile Optional<RequestProblem> outage = Optional.empty();
   private volatile boolean isClosed;
 
-  private Watch(Trefoil store, String path, WatchListener listener) {
+  private Watch(Trefoil store, String path, WatchLifecycle listener, Consumer<Change> changes) {
+    this.changes = changes;
     this.listener = Objects.requireNonNull(listener, "listener");
-    this.thread = Transport.newThread(() -> follow(store, path));
+    this.store = store;
+    this.thread = Transport.newThread(() -> follow(path));
   }
 
-  static Watch start(Trefoil store, String scope, WatchListener listener, List<Option> options) {
+  static String keyScope(String key) {
+    return "key=" + KeyPath.parameter(Operation.checked(key));
+  }
+
+  static String prefixScope(String prefix) {
+    return "prefix=" + KeyPath.parameter(prefix);
+  }
+
+  static <T> Watch typed(
+      Trefoil store, String scope, Class<T> type, TypedListener<T> listener, List<Option> options) {
+    if (options.contains(Option.KEYS_ONLY)) {
+      throw new IllegalArgumentException("a watch with a type needs values; leave out KEYS_ONLY");
+    }
+    Consumer<Change> changes =
+        change ->
+            listener.onChange(
+                change.key(),
+                change.value().map(value -> store.codec.decode(change.key(), value, type)));
+    return start(store, scope, listener, changes, options);
+  }
+
+  static Watch start(
+      Trefoil store,
+      String scope,
+      WatchLifecycle listener,
+      Consumer<Change> changes,
+      List<Option> options) {
     Watch watch =
         new Watch(
             store,
             "/v1/watch?" + scope + (options.contains(Option.KEYS_ONLY) ? "" : "&values=true"),
-            listener);
+            listener,
+            changes);
     if (options.contains(Option.NO_WAIT)) {
       watch.begun.complete(null);
     }
@@ -71,8 +109,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Waits until the watch or its client is closed. If the watch ends because the listener threw,
-   * this throws that exception.
+   * Waits until the watch or its client is closed. If the watch ends because {@link
+   * WatchLifecycle#onListenerError} threw, this throws that exception.
    *
    * @throws TrefoilException if a node refused the watch
    * @throws InterruptedException if this thread is interrupted. The watch goes on
@@ -97,13 +135,21 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  private static RuntimeException unchecked(ExecutionException e) {
+  static boolean isTemporary(Exception e) {
+    return e instanceof NotDoneException failure && failure.isWorthRepeating();
+  }
+
+  boolean isClosed() {
+    return isClosed || store.transport().isClosed();
+  }
+
+  static RuntimeException unchecked(ExecutionException e) {
     return e.getCause() instanceof RuntimeException cause
         ? cause
         : new CompletionException(e.getCause());
   }
 
-  private void follow(Trefoil store, String path) {
+  private void follow(String path) {
     try {
       store
           .transport()
@@ -113,7 +159,7 @@ public final class Watch implements AutoCloseable {
                 throw TrefoilException.of(problem);
               });
     } catch (InterruptedException | RuntimeException | Error e) {
-      if (!isClosed && !store.transport().isClosed()) {
+      if (!isClosed()) {
         ended.completeExceptionally(e);
         if (!begun.completeExceptionally(e)) {
           listener.onError(e);
@@ -131,12 +177,12 @@ public final class Watch implements AutoCloseable {
       if (name.equals("begin")) {
         begun.complete(null);
         if (!data.path("resumed").asBoolean()) {
-          tell(listener::onBegin);
+          deliver(listener::onBegin);
         }
       }
       for (Change.Kind kind : Change.Kind.values()) {
         if (kind.name().equalsIgnoreCase(name)) {
-          tell(() -> listener.onChange(new Change(kind, data)));
+          deliver(() -> changes.accept(new Change(kind, data)));
         }
       }
       return !isClosed;
@@ -154,16 +200,37 @@ public final class Watch implements AutoCloseable {
     }
 
     /**
+     * Repeats the call for as long as an outage makes it fail. Otherwise the listener would miss
+     * the event.
+     */
+    private void deliver(Runnable call) {
+      while (tell(call)) {
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+      }
+    }
+
+    /**
      * Calls the listener unless the watch is closed. The listener may close the watch itself, or
      * swallow the interrupt with which another thread closed it. So the interrupt is set again
      * afterwards.
+     *
+     * @return whether the call has failed, and may succeed later
      */
-    private void tell(Runnable call) {
-      if (!isClosed) {
-        call.run();
-      }
-      if (isClosed) {
-        thread.interrupt();
+    private boolean tell(Runnable call) {
+      try {
+        if (!isClosed()) {
+          call.run();
+        }
+        return false;
+      } catch (Exception e) {
+        if (!isClosed()) {
+          listener.onListenerError(e);
+        }
+        return isTemporary(e);
+      } finally {
+        if (isClosed) {
+          thread.interrupt();
+        }
       }
     }
   }

@@ -99,6 +99,13 @@ public final class WatchCommand extends Subcommand implements WatchListener {
   }
 
   @Override
+  public void onListenerError(Exception cause) {
+    throw cause instanceof RuntimeException unchecked
+        ? unchecked
+        : new IllegalStateException(cause);
+  }
+
+  @Override
   public void onError(Throwable cause) {
     // The command ends with it.
   }

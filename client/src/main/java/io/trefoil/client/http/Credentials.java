@@ -80,8 +80,12 @@ public final class Credentials {
       }
       return text;
     } catch (IOException e) {
-      throw new IllegalArgumentException(file + reason(e), e);
+      throw unreadable(file, e);
     }
+  }
+
+  static IllegalArgumentException unreadable(Path file, IOException error) {
+    return new IllegalArgumentException(file + reason(error), error);
   }
 
   private static String reason(IOException error) {

@@ -96,42 +96,54 @@ public final class Endpoint {
     }
   }
 
+  /** Finds the addresses of a host; normally {@link InetAddress#getAllByName}. */
+  interface Resolver {
+    InetAddress[] resolve(String host) throws UnknownHostException;
+  }
+
+  /**
+   * The endpoint at each address of its host but the first, which is the one that Java connects to.
+   * The addresses of {@code localhost} are one node.
+   */
+  static List<URI> alternates(URI endpoint, Resolver resolver) throws UnknownHostException {
+    return THIS_MACHINE.matcher(endpoint.getRawAuthority()).matches()
+        ? List.of()
+        : addresses(endpoint, resolver).skip(1).toList();
+  }
+
   /**
    * Begins a request. Java's HTTP client rejects host names with an underscore, so such a name is
    * replaced by its IP address. A proxy may need the name, so it is sent in the header {@code Host}
-   * if the JVM allows setting that.
+   * if the JVM allows setting that. The same holds for an alternate address.
    *
    * @param path raw path and query below the endpoint
    * @throws UnknownHostException if a name with an underscore has no address
    */
-  static HttpRequest.Builder request(URI endpoint, String path) throws UnknownHostException {
-    return request(endpoint, path, InetAddress::getByName);
-  }
-
-  /** Finds the address of a host. */
-  interface Resolver {
-    InetAddress resolve(String host) throws UnknownHostException;
-  }
-
-  static HttpRequest.Builder request(URI endpoint, String path, Resolver resolver)
+  static HttpRequest.Builder request(Node node, String path, Resolver resolver)
       throws UnknownHostException {
-    if (endpoint.getHost() != null) {
-      return HttpRequest.newBuilder(URI.create(endpoint + path));
-    }
-    Matcher authority = UNDERSCORED.matcher(endpoint.getRawAuthority());
-    if (!authority.matches()) {
-      throw new UnknownHostException(endpoint.getRawAuthority());
-    }
-    String address = resolver.resolve(authority.group(1)).getHostAddress();
-    String host = address.contains(":") ? "[" + address + "]" : address;
-    String port = authority.group(2) == null ? "" : authority.group(2);
-    var request =
-        HttpRequest.newBuilder(URI.create("http://" + host + port + endpoint.getRawPath() + path));
+    URI target =
+        node.endpoint.getHost() == null
+            ? addresses(node.endpoint, resolver).findFirst().orElseThrow()
+            : node.endpoint;
+    var request = HttpRequest.newBuilder(URI.create(target + path));
     try {
-      return request.header(HOST, endpoint.getRawAuthority());
+      return target.equals(node.configured)
+          ? request
+          : request.header(HOST, node.configured.getRawAuthority());
     } catch (IllegalArgumentException restricted) {
       return request;
     }
+  }
+
+  private static Stream<URI> addresses(URI endpoint, Resolver resolver)
+      throws UnknownHostException {
+    String host = endpoint.getRawAuthority().replaceFirst(":\\d*$", "");
+    String rest = endpoint.getRawAuthority().substring(host.length()) + endpoint.getRawPath();
+    return Stream.of(resolver.resolve(host))
+        .map(InetAddress::getHostAddress)
+        .distinct()
+        .map(address -> address.contains(":") ? "[" + address + "]" : address)
+        .map(address -> URI.create(endpoint.getScheme() + "://" + address + rest));
   }
 
   private static void check(URI uri, String text) {

@@ -68,7 +68,7 @@ final class EventStream {
         if (!connection.hasServed) {
           problems.put(node, problem);
         }
-        if (problems.size() == nodes.all.size()) {
+        if (problems.keySet().containsAll(nodes.all)) {
           beginOutage(RequestProblem.mostTelling(problems.values()));
         }
       }

@@ -96,6 +96,9 @@ final class Failover {
 
   private final Set<Node> probed = new HashSet<>();
 
+  /** The nodes of the client when this request last looked. */
+  private List<Node> known;
+
   private HttpCall call;
   private Attempt last;
   private int attempts;
@@ -136,6 +139,7 @@ final class Failover {
     this.policy = policy;
     this.stopwatch = new Stopwatch(nodes.wallClock);
     this.round = new ArrayDeque<>(firstRound);
+    this.known = nodes.all;
     this.deadline = System.nanoTime() + policy.timeout().toNanos();
     this.lastRoundAt =
         System.nanoTime()
@@ -248,6 +252,7 @@ final class Failover {
 
   /** Begins another attempt if one is due. Returns false if no further attempt may begin. */
   private boolean advance() throws InterruptedException {
+    addNewNodes();
     if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
       return false;
     }
@@ -285,6 +290,17 @@ final class Failover {
         .filter(node -> !canWait || !node.isPaused(jitter))
         .filter(node -> node == round.getFirst() || !node.isSuspect())
         .findFirst();
+  }
+
+  /** An attempt may have found further addresses of its host name. They join the current round. */
+  private void addNewNodes() {
+    List<Node> now = nodes.all;
+    if (now != known) {
+      now.stream()
+          .filter(node -> !known.contains(node) && !round.contains(node))
+          .forEach(round::addLast);
+      known = now;
+    }
   }
 
   private void tryToStart(Node node) throws InterruptedException {
@@ -486,7 +502,7 @@ final class Failover {
     }
     RequestProblem problem = failed.problem();
     note(attempt, problem);
-    if (problem.document().isMissingNode()) {
+    if (problem.document().isMissingNode() && !problem.isOfClient()) {
       attempt.node.suspect();
     }
     // A connect timeout also occurs when this process was stalled. Nothing was sent, so if this was

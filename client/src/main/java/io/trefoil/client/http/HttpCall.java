@@ -1,7 +1,7 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URI;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -199,9 +199,9 @@ public final class HttpCall {
         .map(field -> "without the field '" + field + "'");
   }
 
-  HttpRequest.Builder to(URI endpoint, Credentials credentials) throws UnknownHostException {
+  HttpRequest.Builder to(Node node, Credentials credentials) throws UnknownHostException {
     HttpRequest.Builder request =
-        Endpoint.request(endpoint, path)
+        Endpoint.request(node, path, InetAddress::getAllByName)
             .method(
                 method,
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));

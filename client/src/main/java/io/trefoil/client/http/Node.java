@@ -38,7 +38,15 @@ final class Node {
     NONE
   }
 
+  /** Where requests go. */
   final URI endpoint;
+
+  /** The endpoint as the application gave it. */
+  final URI configured;
+
+  /** From which {@link System#nanoTime} on a request looks up the addresses of the name again. */
+  volatile long nextLookupAt = System.nanoTime();
+
   private final Function<Node, CompletableFuture<Sign>> prober;
   private CompletableFuture<Sign> probe = CompletableFuture.completedFuture(Sign.READY);
   private long probedAt = System.nanoTime() - QUIET;
@@ -49,8 +57,18 @@ final class Node {
   private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
+    this(endpoint, endpoint, prober);
+  }
+
+  Node(URI endpoint, URI configured, Function<Node, CompletableFuture<Sign>> prober) {
+    this.configured = configured;
     this.endpoint = endpoint;
     this.prober = prober;
+  }
+
+  /** Whether this is a further address of the host name of a configured endpoint. */
+  boolean isAlternate() {
+    return !endpoint.equals(configured);
   }
 
   /** Records that the node has just answered a request or a probe. */

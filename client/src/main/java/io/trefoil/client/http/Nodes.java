@@ -1,7 +1,9 @@
 package io.trefoil.client.http;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -9,38 +11,22 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManager;
 
 /** The connections and threads of one client, and the order in which it asks the nodes. */
 final class Nodes {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-
-  /**
-   * The connect timeout with TLS. It includes the handshake, which is slow on a busy machine.
-   * Giving up early would only start another handshake.
-   */
-  private static final Duration TLS_CONNECT_TIMEOUT = Duration.ofSeconds(6);
-
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-  private static final long CLOSING_MILLIS = 500;
+  private static final long LOOKUP_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
    * The nodes' default idempotency time. It is assumed if a proxy answers the probes itself, so
@@ -51,7 +37,9 @@ final class Nodes {
   /** Longer answers count as this long, so that one long poll does not delay later failovers. */
   private static final long MAX_LATENCY_NANOS = Duration.ofSeconds(2).toNanos();
 
-  final List<Node> all;
+  /** The configured endpoints, and then the alternate addresses of their names. */
+  volatile List<Node> all;
+
   final RetryBudget budget;
   final Credentials credentials;
   final InstantSource wallClock;
@@ -62,8 +50,8 @@ final class Nodes {
   /** How long the nodes know an Idempotency-Key; empty until a probe was answered. */
   volatile Optional<Duration> idempotencyTime = Optional.empty();
 
-  private final HttpClient http;
-  private final ExecutorService threads = Executors.newCachedThreadPool(Transport::newThread);
+  private final HttpClients http;
+  private final Threads threads = new Threads();
   private final AtomicInteger nextNode = new AtomicInteger();
   private final AtomicLong latency = new AtomicLong();
   private volatile Node current;
@@ -79,31 +67,7 @@ final class Nodes {
     this.current = all.get(0);
     this.credentials = credentials;
     this.wallClock = wallClock;
-    var builder =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT_TIMEOUT);
-    if (endpoints.stream().allMatch(endpoint -> endpoint.getScheme().equals("http"))) {
-      builder.sslContext(unusedTls()).sslParameters(new SSLParameters());
-    } else {
-      builder.connectTimeout(TLS_CONNECT_TIMEOUT);
-      tls.ifPresent(builder::sslContext);
-    }
-    this.http = builder.build();
-  }
-
-  /**
-   * An empty TLS context for a client that uses only http. Java's default context loads all trusted
-   * certificates, which takes longer than a request.
-   */
-  private static SSLContext unusedTls() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[0], new TrustManager[0], null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has TLS", e);
-    }
+    this.http = new HttpClients(endpoints, tls);
   }
 
   /**
@@ -112,11 +76,12 @@ final class Nodes {
    * them, so that a node that has recovered gets requests again.
    */
   List<Node> order(boolean isRoundRobin) {
-    int first = isRoundRobin ? nextNode.getAndIncrement() : all.indexOf(current);
+    List<Node> known = all;
+    int first = isRoundRobin ? nextNode.getAndIncrement() : Math.max(0, known.indexOf(current));
     List<Node> order = new ArrayList<>();
     List<Node> suspects = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      Node node = all.get(Math.floorMod((long) first + i, all.size()));
+    for (int i = 0; i < known.size(); i++) {
+      Node node = known.get(Math.floorMod((long) first + i, known.size()));
       (node.isSuspect() ? suspects : order).add(node);
     }
     if (isRoundRobin && !order.isEmpty()) {
@@ -145,33 +110,72 @@ final class Nodes {
    * common pool, which the application may have filled.
    */
   Future<?> start(Node node, HttpCall call, BodyHandler<byte[]> body, Consumer<Answer> then) {
-    return submit(() -> then.accept(ask(node.endpoint, call, body)));
+    return threads.submit(() -> then.accept(ask(node, call, body)));
   }
 
-  private Answer ask(URI endpoint, HttpCall call, BodyHandler<byte[]> body) {
+  private Answer ask(Node node, HttpCall call, BodyHandler<byte[]> body) {
     try {
-      HttpRequest request = call.to(endpoint, credentials).build();
-      HttpResponse<byte[]> response = http.send(request, body);
+      HttpRequest request = call.to(node, credentials).build();
+      HttpResponse<byte[]> response = send(node, request, body);
       if (response.statusCode() == 401 && credentials.haveChangedSince(request)) {
-        response = http.send(call.to(endpoint, credentials).build(), body);
+        response = send(node, call.to(node, credentials).build(), body);
       }
-      return ProblemReader.answer(endpoint, call, response);
+      Answer answer = ProblemReader.answer(node.endpoint, call, response);
+      return node.isAlternate() ? ProblemReader.ofAlternate(answer) : answer;
     } catch (IOException e) {
-      return new Answer.Failed(ProblemReader.of(endpoint, call, e));
+      return new Answer.Failed(ProblemReader.of(node.endpoint, call, e));
     } catch (InterruptedException e) {
-      return new Answer.Failed(ProblemReader.noAnswer(endpoint, call, "was not waited for"));
-    } catch (RuntimeException e) {
-      return new Answer.Failed(ProblemReader.noAnswer(endpoint, call, "could not be asked: " + e));
+      return new Answer.Failed(ProblemReader.noAnswer(node.endpoint, call, "was not waited for"));
+    } catch (RuntimeException | Error e) {
+      return new Answer.Failed(ProblemReader.ofClient(node.endpoint, call, e));
     }
+  }
+
+  private <T> HttpResponse<T> send(Node node, HttpRequest request, BodyHandler<T> body)
+      throws IOException, InterruptedException {
+    if (!node.isAlternate() && System.nanoTime() - node.nextLookupAt >= 0) {
+      lookUp(node.configured);
+      node.nextLookupAt = System.nanoTime() + LOOKUP_NANOS;
+    }
+    try {
+      return http.of(node).send(request, body);
+    } catch (IllegalArgumentException malformedAnswer) {
+      throw new IOException(malformedAnswer);
+    }
+  }
+
+  /**
+   * Updates the alternate addresses of an endpoint. Java resolves the name for the request anyway,
+   * and caches the result.
+   */
+  private void lookUp(URI endpoint) {
+    try {
+      replaceAlternates(endpoint, Endpoint.alternates(endpoint, InetAddress::getAllByName));
+    } catch (UnknownHostException e) {
+      // The known addresses stay. The request reports the error, unless a proxy resolves the name.
+    }
+  }
+
+  private synchronized void replaceAlternates(URI endpoint, List<URI> addresses) {
+    List<URI> added = new ArrayList<>(addresses);
+    List<Node> next = new ArrayList<>();
+    for (Node node : all) {
+      boolean isReplaced = node.isAlternate() && node.configured.equals(endpoint);
+      if (!isReplaced || added.remove(node.endpoint)) {
+        next.add(node);
+      }
+    }
+    added.forEach(address -> next.add(new Node(address, endpoint, this::probe)));
+    all = List.copyOf(next);
   }
 
   private CompletableFuture<Node.Sign> probe(Node node) {
     var sign = new CompletableFuture<Node.Sign>();
-    submit(
+    threads.submit(
         () -> {
           try {
             sign.complete(isReady(node) ? Node.Sign.READY : Node.Sign.DOWN);
-          } catch (IOException | InterruptedException | RuntimeException e) {
+          } catch (IOException | InterruptedException | RuntimeException | Error e) {
             node.suspect();
             boolean isMute =
                 e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException);
@@ -183,10 +187,8 @@ final class Nodes {
 
   private boolean isReady(Node node) throws IOException, InterruptedException {
     var request =
-        HttpCall.of("OPTIONS", "/", new byte[0])
-            .to(node.endpoint, credentials)
-            .timeout(PROBE_TIMEOUT);
-    HttpResponse<Void> response = http.send(request.build(), BodyHandlers.discarding());
+        HttpCall.of("OPTIONS", "/", new byte[0]).to(node, credentials).timeout(PROBE_TIMEOUT);
+    HttpResponse<Void> response = send(node, request.build(), BodyHandlers.discarding());
     response
         .headers()
         .firstValue("Trefoil-Idempotency-Time")
@@ -204,43 +206,12 @@ final class Nodes {
     return true;
   }
 
-  /**
-   * Runs a task on a thread of this client. After {@link #close} the task never runs, so whoever
-   * waits for its result must also check {@link #isClosed}.
-   */
-  private Future<?> submit(Runnable task) {
-    try {
-      return threads.submit(task);
-    } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
   boolean isClosed() {
-    return threads.isShutdown();
+    return threads.isClosed();
   }
 
-  /**
-   * Stops the threads, and waits briefly for the connections to close. Before Java 21 an HttpClient
-   * cannot be closed; it ends when it is garbage collected.
-   */
   void close() {
-    threads.shutdownNow();
-    Object client = http;
-    if (client instanceof AutoCloseable closeable) {
-      Thread closing =
-          Transport.newThread(
-              new FutureTask<>(
-                  () -> {
-                    closeable.close();
-                    return null;
-                  }));
-      closing.start();
-      try {
-        closing.join(CLOSING_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    threads.close();
+    http.close();
   }
 }

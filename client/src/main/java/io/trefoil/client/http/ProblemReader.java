@@ -3,7 +3,9 @@ package io.trefoil.client.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
@@ -74,9 +76,14 @@ final class ProblemReader {
 
   /** The problem of a request that got no answer. */
   static RequestProblem of(URI endpoint, HttpCall call, IOException thrown) {
-    Throwable first = thrown;
-    while (first.getCause() != null) {
-      first = first.getCause();
+    Throwable first = rootCause(thrown);
+    if (first instanceof BindException
+        || String.valueOf(first.getMessage()).contains("Too many open files")) {
+      return unreachable(
+          endpoint, "this process cannot open a connection (" + first.getMessage() + ")");
+    }
+    if (first instanceof Error) {
+      return ofClient(endpoint, call, first);
     }
     if (thrown instanceof HttpConnectTimeoutException) {
       return unreachable(endpoint, CONNECT_TIMEOUT);
@@ -96,6 +103,41 @@ final class ProblemReader {
       return unreachable(endpoint, "no TLS connection (" + first.getMessage() + ")");
     }
     return noAnswer(endpoint, call, "closed the connection before it answered");
+  }
+
+  /**
+   * The problem of a request that failed in this process, for example because a class is missing.
+   * The request may have been sent.
+   */
+  static RequestProblem ofClient(URI endpoint, HttpCall call, Throwable thrown) {
+    Throwable first = rootCause(thrown);
+    if (thrown instanceof InternalError && first instanceof SocketException noSocket) {
+      return of(endpoint, call, noSocket);
+    }
+    String detail =
+        "the client has failed, not the node: "
+            + thrown
+            + (first == thrown ? "" : ", caused by " + first);
+    return RequestProblem.notDone("client-error", detail, endpoint)
+        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), detail);
+  }
+
+  /**
+   * A proxy that routes by host name rejects a request to its bare address. That must not end the
+   * request, which may succeed under the name.
+   */
+  static Answer ofAlternate(Answer answer) {
+    return answer instanceof Answer.Failed failed
+            && failed.problem().document().isMissingNode()
+            && failed.problem().outcome() == OutcomeKind.NONE
+        ? new Answer.Failed(
+            RequestProblem.notDone(
+                "unreachable", failed.problem().detail(), failed.problem().endpoint()))
+        : answer;
+  }
+
+  private static Throwable rootCause(Throwable thrown) {
+    return thrown.getCause() == null ? thrown : rootCause(thrown.getCause());
   }
 
   static boolean isConnectTimeout(RequestProblem problem) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param name the last part of the type {@code urn:trefoil:problem:NAME} (see "Errors" in
  *     docs/reference/http.md). The client itself uses {@code unreachable}, {@code no-answer},
  *     {@code not-understood}, {@code not-ready}, {@code timeout}, {@code contended}, {@code
- *     lock-lost}, {@code interrupted} and {@code closed}
+ *     lock-lost}, {@code interrupted}, {@code closed} and {@code client-error}
  * @param status the HTTP status; 0 if there was no answer
  * @param outcome whether the operation was done
  * @param detail a message for people
@@ -62,12 +62,12 @@ public record RequestProblem(
 
   /**
    * Whether the cause may be temporary: the status is 408, 429 or 5xx, or there was no answer for a
-   * reason other than an interrupt or a closed client. This does not say that a retry is safe; see
-   * {@link #isWorthRepeating}.
+   * reason other than an interrupt, a closed client or an error in the client. This does not say
+   * that a retry is safe; see {@link #isWorthRepeating}.
    */
   public boolean isPassing() {
     return status == 0
-        ? outcome != OutcomeKind.REFUSED && !name.equals("interrupted") && !name.equals("closed")
+        ? outcome != OutcomeKind.REFUSED && !isOfClient()
         : status == 408 || status == 429 || status >= 500;
   }
 
@@ -92,6 +92,10 @@ public record RequestProblem(
         + (document.has("version")
             ? " The key's ETag is " + document.get("version").asText() + "."
             : "");
+  }
+
+  boolean isOfClient() {
+    return List.of("interrupted", "closed", "client-error").contains(name);
   }
 
   RequestProblem withRetryAfter(Duration pause) {

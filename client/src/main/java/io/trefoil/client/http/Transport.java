@@ -55,11 +55,12 @@ public final class Transport implements AutoCloseable {
     this.policy = policy;
   }
 
-  /** A thread for the work of a client. It is not started, and does not keep the JVM alive. */
+  /**
+   * A thread for the work of a client. It is not started, and does not keep the JVM alive. It is
+   * virtual if the calling thread is.
+   */
   public static Thread newThread(Runnable work) {
-    Thread thread = new Thread(null, work, "trefoil-client", 0, false);
-    thread.setDaemon(true);
-    return thread;
+    return Threads.newThread(work);
   }
 
   /**
@@ -82,7 +83,10 @@ public final class Transport implements AutoCloseable {
 
   /** The nodes, in the order given. */
   public List<URI> endpoints() {
-    return nodes.all.stream().map(node -> node.endpoint).toList();
+    return nodes.all.stream()
+        .filter(node -> !node.isAlternate())
+        .map(node -> node.endpoint)
+        .toList();
   }
 
   /**

@@ -45,7 +45,9 @@ class EndpointTest {
     URI endpoint = Endpoint.parse(typed);
 
     var request =
-        Endpoint.request(endpoint, "/v1/x", host -> InetAddress.getByName("127.0.0.2")).build();
+        Endpoint.request(
+                new Node(endpoint, null), "/v1/x", host -> InetAddress.getAllByName("127.0.0.2"))
+            .build();
 
     assertEquals(uri, request.uri().toString());
   }
