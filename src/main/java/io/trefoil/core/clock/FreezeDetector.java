@@ -45,8 +45,12 @@ public final class FreezeDetector {
     long idle = now.nanosSince(last) / 1_000_000;
     boolean stoodStill = isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS;
     if (stoodStill) {
-      stalledMillis = idle;
-      thawedMillis = now.millis();
+      // The requests of a longer freeze may still be waiting when a short one interrupts their
+      // handling.
+      if (!mayHaveBacklog() || idle >= stalledMillis) {
+        stalledMillis = idle;
+        thawedMillis = now.millis();
+      }
       aftermathUntil = now.millis() + AFTERMATH_MILLIS;
     }
     isWorking = true;
@@ -57,13 +61,13 @@ public final class FreezeDetector {
   /// Records how late a pulse was. After a freeze, a late pulse extends the period in which
   /// requests count as old.
   public void pulsed(long lateNanos) {
-    boolean isBehind =
-        last.millis() < aftermathUntil
-            && lateNanos > BUSY_NANOS
-            && last.millis() < thawedMillis + MAX_AFTERMATH_MILLIS;
-    if (isBehind) {
+    if (lateNanos > BUSY_NANOS && mayHaveBacklog()) {
       aftermathUntil = last.millis() + AFTERMATH_MILLIS;
     }
+  }
+
+  private boolean mayHaveBacklog() {
+    return last.millis() < aftermathUntil && last.millis() < thawedMillis + MAX_AFTERMATH_MILLIS;
   }
 
   /// How many milliseconds a request that is handled now may already have waited; 0 unless there

@@ -55,4 +55,17 @@ class FreezeDetectorTest {
     }
     assertEquals(0, stalls.waitedMillis());
   }
+
+  @Test
+  void aShortFreezeDoesNotHideTheLongOneJustBeforeIt() {
+    pulse(0, 0);
+    pulse(17_000, 16_750);
+    pulse(400, 150);
+    assertEquals(17_000, stalls.waitedMillis());
+
+    for (int i = 0; i < 30; i++) {
+      pulse(400, 150);
+    }
+    assertEquals(400, stalls.waitedMillis());
+  }
 }

@@ -133,6 +133,7 @@ final class Turmoil
 
   private boolean isRepeating;
   private boolean hasTransactions;
+  private boolean hasSlowReads;
 
   private boolean hasPulsed;
 
@@ -170,6 +171,7 @@ final class Turmoil
   static Turmoil transacting(long seed, Set<Rule> rules, boolean moves) {
     Turmoil turmoil = repeating(seed, rules, moves);
     turmoil.hasTransactions = true;
+    turmoil.hasSlowReads = seed % 3 == 0;
 
     return turmoil;
   }
@@ -354,6 +356,12 @@ final class Turmoil
   private void deliver() {
     int at = random.nextInt(10) < 7 ? random.nextInt(packets.size()) : 0;
     Packet<RegisterMessage> packet = packets.get(at);
+    if (hasSlowReads
+        && packet.message() instanceof RegisterMessage.Read read
+        && read.location().key().equals(KEYS.getLast())
+        && random.nextInt(100) > 0) {
+      return; // Reads of one key are slow, so that a whole transaction fits between two reads.
+    }
     if (random.nextInt(100) >= 6 || packets.size() > 200) {
       packets.remove(at);
     }
