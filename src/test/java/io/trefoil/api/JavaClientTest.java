@@ -19,6 +19,7 @@ import io.trefoil.client.Operation;
 import io.trefoil.client.Outcome;
 import io.trefoil.client.RefusedException;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TypedEntry;
 import io.trefoil.client.Value;
 import io.trefoil.client.WriteOptions;
 import io.trefoil.client.Written;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,5 +173,43 @@ class JavaClientTest {
           .forEach(CompletableFuture::join);
     }
     assertEquals("x".repeat(48), store.get("java/updated").orElseThrow().text());
+  }
+
+  record Order(String item, int count) {}
+
+  @Test
+  void objectsAreStoredAsJson() {
+    store.put("java/typed/1", new Order("tea", 1));
+    assertEquals(
+        Value.of("{\"item\":\"tea\",\"count\":1}", "application/json"),
+        store.get("java/typed/1").orElseThrow().value());
+
+    Order more =
+        store.update(
+            "java/typed/1", Order.class, old -> new Order("tea", old.orElseThrow().count() + 1));
+    store.transaction(
+        tx -> {
+          tx.put("java/typed/2", tx.get("java/typed/1", Order.class).orElseThrow());
+          return null;
+        });
+
+    assertEquals(new Order("tea", 2), more);
+    assertEquals(
+        List.of(more, more),
+        store.list("java/typed/", Order.class).map(TypedEntry::value).toList());
+    assertEquals(Optional.empty(), store.get("java/typed/3", Order.class));
+  }
+
+  @Test
+  void aLiveMapFollowsWritesAndExpiries() {
+    store.put("java/live/a", 1);
+    try (var map = store.liveMap("java/live/", Integer.class)) {
+      assertEquals(Map.of("java/live/a", 1), map);
+      store.put("java/live/b", 2);
+      store.expire("java/live/a", Duration.ofMillis(100));
+      Awaitility.await()
+          .atMost(WaitLimit.MAX_WAIT)
+          .until(() -> map.equals(Map.of("java/live/b", 2)));
+    }
   }
 }
