@@ -283,9 +283,24 @@ paths:
             folders are in `prefixes`, or in a stream in lines with `prefix`. A folder counts as one key.
           schema: {type: string}
           x-sample: /
+        - name: start
+          in: query
+          description: Only this key and greater ones. A whole key, including the prefix; it need not exist.
+          schema: {type: string}
+          x-sample: greetings/a
+        - name: end
+          in: query
+          description: Only keys below this one. It must not be below `start`.
+          schema: {type: string}
+          x-sample: greetings/n
+        - name: reverse
+          in: query
+          description: Whether the greatest key comes first. `start` is still the lower bound.
+          schema: {type: boolean, default: false}
+          x-sample: true
         - name: after
           in: query
-          description: The list begins after this key or folder.
+          description: The list begins after this key or folder; with `reverse`, below it.
           schema: {type: string}
           x-sample: greetings/en
         - name: limit

@@ -79,7 +79,7 @@ public final class KeyCursor implements AutoCloseable {
 
   /// What is listed.
   ///
-  /// @param level which keys, and how they form folders
+  /// @param level which keys, in which order, and how they form folders
   /// @param after the list begins behind this key or folder; empty to begin with the first
   /// @param limit how many keys and folders
   /// @param values whether each key comes with its value
@@ -153,8 +153,7 @@ public final class KeyCursor implements AutoCloseable {
 
   /// Counts the keys and folders.
   public Uni<Long> count() {
-    boolean isOfAll =
-        level.equals(new Level("", "")) && after.isEmpty() && left == Integer.MAX_VALUE;
+    boolean isOfAll = level.hasAllKeys() && after.isEmpty() && left == Integer.MAX_VALUE;
     return service.rates.await(
         caller.client(),
         1,

@@ -144,6 +144,20 @@ class JavaClientTest {
   }
 
   @Test
+  void aRangeIsListedInBothDirectionsAcrossPages() {
+    String prefix = "java/range/";
+    List.of("a", "b &", "c/1", "c/2", "d", "e/1", "f+")
+        .forEach(key -> store.put(prefix + key, key));
+    ListOptions range = ListOptions.defaults().start(prefix + "b &").end(prefix + "f+").pageSize(3);
+    List<String> level = List.of(prefix + "b &", prefix + "c/", prefix + "d", prefix + "e/");
+    assertEquals(level, store.list(prefix, range.delimiter("/")).map(ListedKey::key).toList());
+    assertEquals(
+        level.reversed(),
+        store.list(prefix, range.delimiter("/").reverse()).map(ListedKey::key).toList());
+    assertEquals(5, store.count("", range.reverse()));
+  }
+
+  @Test
   void aBatchOfAnySizeKeepsTheOrderOfEachKey() {
     String key = "java/batch/n";
     List<Operation<?>> operations =

@@ -50,6 +50,12 @@ class ManyKeysTest {
         captured.out().lines().toList());
     done("list", "listed/", "--after", "listed/0009", "--limit", "2");
     assertEquals("listed/0010\nlisted/0011\n", captured.out());
+    done("list", "listed/", "--reverse", "--limit", "2");
+    assertEquals("listed/2499\nlisted/2498\n", captured.out());
+    done("count", "--start", "listed/0100", "--end", "listed/2400", "--reverse");
+    assertEquals("2300\n", captured.out());
+    assertEquals(2, run("list", "--start", "b", "--end", "a"));
+    assertTrue(captured.err().contains("--start is greater than --end"), captured.err());
     done("delete", "--prefix", "listed/1", "--dry-run");
     assertTrue(captured.out().endsWith("listed/1999\nwould delete 1000 keys\n"));
     done("delete", "--prefix", "listed/1", "--json");

@@ -16,6 +16,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ScanPage;
@@ -25,6 +26,7 @@ import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -219,6 +221,65 @@ public abstract class StoreContract {
     assertEquals(
         List.of("a", "b/1", "b/2", "b0", "c/"),
         names(store.scan(new Selection.ByKey(scope, Optional.empty(), 10), 1 << 20)));
+  }
+
+  @Test
+  void aReverseScanSkipsAFolderAfterItsGreatestValueInTheRange() throws IOException {
+    for (String key : List.of("a/1", "a/2", "a/3", "b", "b/", "b/1", "c/1", "c/2", "c/3")) {
+      store.commit(List.of(Samples.write(1, key, 1)), true);
+    }
+    var range = new KeyRange(Optional.of(new Key("a/2")), Optional.of(new Key("c/3")), true);
+    assertEquals(
+        List.of("c/2", "b/1", "b", "a/3"), scan(new Level("", "/", range), Optional.empty()));
+  }
+
+  /// The keys expire, so that the index also has rows of another kind next to theirs.
+  @Test
+  void boundsCombineWithPrefixAndPositionInBothDirections() throws IOException {
+    Key greatest = new Key(Character.toString(Character.MAX_CODE_POINT)).lastWithPrefix();
+    List<Key> keys =
+        List.of(
+            new Key("\0"),
+            new Key("b"),
+            new Key("b\0"),
+            new Key("b").lastWithPrefix(),
+            new Key("c"),
+            new Key("\uFFFD"),
+            greatest);
+    store.commit(keys.stream().map(key -> expiring(key.text(), 5, 0)).toList(), true);
+    List<Optional<Key>> bounds =
+        new ArrayList<>(List.of(Optional.empty(), Optional.of(new Key("bb"))));
+    keys.forEach(key -> bounds.add(Optional.of(key)));
+    for (Optional<Key> start : bounds) {
+      for (Optional<Key> end :
+          bounds.stream().filter(each -> KeyRange.areInOrder(start, each)).toList()) {
+        for (Optional<Key> after : bounds) {
+          assertScans(keys, new KeyRange(start, end, false), after);
+          assertScans(keys.reversed(), new KeyRange(start, end, true), after);
+        }
+      }
+    }
+  }
+
+  private void assertScans(List<Key> ordered, KeyRange range, Optional<Key> after)
+      throws IOException {
+    for (String prefix : List.of("", "a", "b")) {
+      List<String> expected =
+          ordered.stream()
+              .filter(key -> range.start().stream().allMatch(start -> key.compareTo(start) >= 0))
+              .filter(key -> range.end().stream().allMatch(end -> key.compareTo(end) < 0))
+              .filter(key -> after.stream().allMatch(last -> range.compare(key, last) > 0))
+              .map(Key::text)
+              .filter(text -> text.startsWith(prefix))
+              .toList();
+      var level = new Level(prefix, "", range);
+      assertEquals(expected, scan(level, after), () -> level + " after " + after);
+    }
+  }
+
+  private List<String> scan(Level level, Optional<Key> after) throws IOException {
+    var scope = new KeyScope.WithPrefix(level, true);
+    return names(store.scan(new Selection.ByKey(scope, after, 10), 1 << 20));
   }
 
   @Test

@@ -34,6 +34,7 @@ import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.Selection;
@@ -94,7 +95,8 @@ public final class RandomMessages {
           case Message.OfMap(var map) -> new Message.OfMap(after(map));
           case Message.OfStabilization(Page _) ->
               new Message.OfListing(
-                  listKeys(new KeyScope.WithPrefix(new Level(values.key().text(), "/"), true)));
+                  listKeys(
+                      new KeyScope.WithPrefix(new Level(values.key().text(), "/", range()), true)));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
           case Message.OfListing(HeldKeys _) ->
@@ -209,6 +211,15 @@ public final class RandomMessages {
               values.ballotOrZero());
       case Page _ -> throw new IllegalStateException("another protocol follows");
     };
+  }
+
+  private KeyRange range() {
+    Optional<Key> one = values.maybe(values::key);
+    Optional<Key> other = values.maybe(values::key);
+    boolean isReverse = values.bits() % 2 == 0;
+    return KeyRange.areInOrder(one, other)
+        ? new KeyRange(one, other, isReverse)
+        : new KeyRange(other, one, isReverse);
   }
 
   private ListKeys listKeys(KeyScope scope) {

@@ -38,7 +38,35 @@ public final class ListOptions {
     return with("values", "true");
   }
 
-  /** Begins the listing after this key or folder, which is not included. */
+  /**
+   * Sets the lower bound: only this key and greater ones are listed, also in {@link #reverse}. Keys
+   * are compared by their bytes in UTF-8.
+   *
+   * @param key a whole key, including the prefix. It need not exist
+   */
+  public ListOptions start(String key) {
+    return with("start", key);
+  }
+
+  /**
+   * Sets the upper bound: only keys below this one are listed, also in {@link #reverse}.
+   *
+   * @param key a whole key, including the prefix. It need not exist. If it is below {@link #start},
+   *     the node refuses the listing
+   */
+  public ListOptions end(String key) {
+    return with("end", key);
+  }
+
+  /** Lists the same keys in descending order. */
+  public ListOptions reverse() {
+    return with("reverse", "true");
+  }
+
+  /**
+   * Begins the listing after this key or folder, which is not included. In {@link #reverse}, the
+   * listing continues with smaller keys.
+   */
   public ListOptions after(String key) {
     return with("after", key);
   }

@@ -19,6 +19,9 @@ import java.util.stream.StreamSupport;
 
 /** The pages of a listing. Each is read when it is needed, from any node. */
 final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
+  private static final Comparator<ListedKey> ASCENDING =
+      Comparator.comparing(key -> KeyPath.utf8(key.key()), Arrays::compareUnsigned);
+
   private final Trefoil store;
   private final String prefix;
   private final UnaryOperator<HttpCall> kind;
@@ -33,12 +36,14 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
     this.kind = kind;
   }
 
-  /** The keys and folders of each page, in the order of their bytes. */
+  /** The keys and folders of each page, in the order of the listing. */
   static Stream<List<ListedKey>> keys(Trefoil store, String prefix, ListOptions options) {
     ListOptions sized = sized(options, options.parameters.containsKey("values") ? 100 : 1_000);
+    Comparator<ListedKey> order =
+        options.parameters.containsKey("reverse") ? ASCENDING.reversed() : ASCENDING;
     return StreamSupport.stream(
             new Pages(store, prefix, sized, call -> call.expecting("keys")), false)
-        .map(Pages::keysOf);
+        .map(page -> keysOf(page, order));
   }
 
   /** All keys are counted in one request, which is much faster than pages. */
@@ -48,7 +53,7 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
         Math.max(
             1, Math.min(store.transport().timeout().toSeconds(), HttpCall.MAX_DEADLINE_SECONDS));
     Pages pages =
-        prefix.isEmpty() && Set.of("partial").containsAll(options.parameters.keySet())
+        prefix.isEmpty() && Set.of("partial", "reverse").containsAll(options.parameters.keySet())
             ? new Pages(
                 store,
                 prefix,
@@ -65,7 +70,7 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
     return options.parameters.containsKey("limit") ? options : options.pageSize(keys);
   }
 
-  private static List<ListedKey> keysOf(JsonNode page) {
+  private static List<ListedKey> keysOf(JsonNode page, Comparator<ListedKey> order) {
     List<ListedKey> keys = new ArrayList<>();
     page.get("keys").forEach(key -> keys.add(new ListedKey(key)));
     if (!page.path("prefixes").isEmpty()) {
@@ -74,7 +79,7 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
               folder ->
                   keys.add(
                       new ListedKey(JsonNodeFactory.instance.objectNode().set("prefix", folder))));
-      keys.sort(Comparator.comparing(key -> KeyPath.utf8(key.key()), Arrays::compareUnsigned));
+      keys.sort(order);
     }
     return keys;
   }

@@ -4,6 +4,7 @@ import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.service.KeyCursor;
 import io.trefoil.service.problem.ProblemException;
@@ -33,13 +34,16 @@ record ListQuery(KeyCursor.Query keys, Form form) {
 
   private static final String PREFIX = "prefix";
   private static final String DELIMITER = "delimiter";
+  private static final String START = "start";
+  private static final String END = "end";
+  private static final String REVERSE = "reverse";
   private static final String AFTER = "after";
   private static final String LIMIT = "limit";
   private static final String VALUES = "values";
   private static final String COUNT = "count";
   private static final String PARTIAL = "partial";
   private static final List<String> PARAMETERS =
-      List.of(PREFIX, DELIMITER, AFTER, LIMIT, VALUES, COUNT, PARTIAL);
+      List.of(PREFIX, DELIMITER, START, END, REVERSE, AFTER, LIMIT, VALUES, COUNT, PARTIAL);
 
   /// How keys are answered.
   enum Form {
@@ -65,13 +69,21 @@ record ListQuery(KeyCursor.Query keys, Form form) {
     int limit = limitOf(parameters, form, most);
     return new ListQuery(
         new KeyCursor.Query(
-            new Level(parameters.prefix(PREFIX), parameters.prefix(DELIMITER)),
+            new Level(parameters.prefix(PREFIX), parameters.prefix(DELIMITER), rangeOf(parameters)),
             parameters.key(AFTER),
             limit,
             parameters.flag(VALUES),
             RequestOptions.of(http.headers()).timeoutMillis(),
             parameters.flag(PARTIAL)),
         form);
+  }
+
+  private static KeyRange rangeOf(QueryParameters parameters) {
+    try {
+      return new KeyRange(parameters.key(START), parameters.key(END), parameters.flag(REVERSE));
+    } catch (IllegalArgumentException invalid) {
+      throw ProblemException.badRequest("The range is not valid: " + invalid.getMessage() + ".");
+    }
   }
 
   /// Of two media types that a client likes equally, it gets the first.

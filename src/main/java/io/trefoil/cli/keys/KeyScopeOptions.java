@@ -1,7 +1,11 @@
 package io.trefoil.cli.keys;
 
+import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.ListOptions;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.KeyRange;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -15,6 +19,15 @@ final class KeyScopeOptions {
       description = "Only keys that begin with this text.")
   private String prefix;
 
+  @Option(names = "--start", paramLabel = "KEY", description = "Only this key and greater ones.")
+  private Key start;
+
+  @Option(names = "--end", paramLabel = "KEY", description = "Only keys below this one.")
+  private Key end;
+
+  @Option(names = "--reverse", description = "Go from the greatest key to the smallest.")
+  private boolean isReverse;
+
   @Option(names = "--after", paramLabel = "KEY", description = "Begin after this key.")
   private Key after;
 
@@ -23,6 +36,15 @@ final class KeyScopeOptions {
   }
 
   ListOptions options() {
-    return after == null ? ListOptions.defaults() : ListOptions.defaults().after(after.text());
+    if (!KeyRange.areInOrder(Optional.ofNullable(start), Optional.ofNullable(end))) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "--start is greater than --end; --start is the lower bound, also with --reverse");
+    }
+    ListOptions options = ListOptions.defaults();
+    options = start == null ? options : options.start(start.text());
+    options = end == null ? options : options.end(end.text());
+    options = after == null ? options : options.after(after.text());
+    return isReverse ? options.reverse() : options;
   }
 }

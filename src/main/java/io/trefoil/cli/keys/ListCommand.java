@@ -29,6 +29,8 @@ import picocli.CommandLine.Option;
     footer = {
       "  trefoil list",
       "  trefoil list orders/ --limit 20",
+      "  trefoil list orders/ --reverse --limit 10   # the last ten",
+      "  trefoil list orders/ --start orders/2026-03 --end orders/2026-04",
       "  trefoil list orders/ --delimiter / --long   # one level, with sizes and media types",
       "  trefoil list orders/ --values        # with a tab and the value",
       "  trefoil list orders/ --values --json # one JSON document per line"

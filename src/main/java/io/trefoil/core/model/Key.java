@@ -78,16 +78,21 @@ public record Key(String text) implements Comparable<Key> {
   /// highest code points.
   @Override
   public int compareTo(Key other) {
-    int shorter = Math.min(text.length(), other.text.length());
+    return compare(text, other.text);
+  }
+
+  /// Compares any two texts in [the order of keys][#compareTo].
+  public static int compare(String text, String other) {
+    int shorter = Math.min(text.length(), other.length());
     for (int i = 0; i < shorter; i++) {
       char mine = text.charAt(i);
-      char others = other.text.charAt(i);
+      char others = other.charAt(i);
       if (mine != others) {
         int ranks = Boolean.compare(Character.isSurrogate(mine), Character.isSurrogate(others));
         return ranks == 0 ? mine - others : ranks;
       }
     }
-    return text.length() - other.text.length();
+    return text.length() - other.length();
   }
 
   @Override

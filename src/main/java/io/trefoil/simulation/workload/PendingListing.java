@@ -3,6 +3,7 @@ package io.trefoil.simulation.workload;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
@@ -35,14 +36,20 @@ final class PendingListing {
   /// The reads that the page stands for, by key.
   private final Map<Key, Integer> calls = new LinkedHashMap<>();
 
-  /// Which keys are asked for.
+  /// Which keys are asked for. The checks use no method of [KeyRange], so that they find its bugs.
   ///
   /// @param most how many
-  record Range(String prefix, Optional<Key> after, int most) {
+  record Range(String prefix, KeyRange bounds, Optional<Key> after, int most) {
 
     boolean contains(Key key) {
       return key.text().startsWith(prefix)
-          && after.filter(last -> key.compareTo(last) <= 0).isEmpty();
+          && bounds.start().filter(start -> key.compareTo(start) < 0).isEmpty()
+          && bounds.end().filter(end -> key.compareTo(end) >= 0).isEmpty()
+          && after.filter(last -> !follows(key, last)).isEmpty();
+    }
+
+    boolean follows(Key key, Key other) {
+      return bounds.isReverse() ? key.compareTo(other) < 0 : key.compareTo(other) > 0;
     }
   }
 
@@ -76,7 +83,7 @@ final class PendingListing {
 
   /// Every third one has folders: a digit is the delimiter.
   private Level level() {
-    return new Level(range.prefix(), range.most() % 3 == 0 ? "1" : "");
+    return new Level(range.prefix(), range.most() % 3 == 0 ? "1" : "", range.bounds());
   }
 
   private boolean isPartial() {
@@ -98,7 +105,7 @@ final class PendingListing {
     calls.forEach(
         (key, call) -> {
           ListedKey shown = listed.get(key);
-          boolean isCovered = next.filter(last -> key.compareTo(last) > 0).isEmpty();
+          boolean isCovered = next.filter(last -> range.follows(key, last)).isEmpty();
           boolean isLeftOut =
               isPartial()
                   && shown == null
@@ -137,8 +144,8 @@ final class PendingListing {
       boolean isRight =
           range.contains(key)
               && (used.contains(key) || OtherVersion.isPlace(key))
-              && before.filter(last -> key.compareTo(last) <= 0).isEmpty()
-              && next.filter(last -> key.compareTo(last) > 0).isEmpty();
+              && before.filter(last -> !range.follows(key, last)).isEmpty()
+              && next.filter(last -> range.follows(key, last)).isEmpty();
       if (!isRight || keys.size() > range.most()) {
         world.violated(RULE, "%s told client %d of %s: %s".formatted(host, client, range, keys));
         return;

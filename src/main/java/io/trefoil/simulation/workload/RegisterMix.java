@@ -3,6 +3,7 @@ package io.trefoil.simulation.workload;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -159,19 +160,30 @@ public final class RegisterMix implements Workload {
     return share > 0 && random.nextDouble() < share;
   }
 
-  /// All keys, or those that begin like some key; from the first or behind some key.
+  /// All keys, or those that begin like some key; with or without bounds, in either direction; from
+  /// the first or behind some key.
   private PendingListing.Range range(RandomGenerator random) {
     List<Key> keys = List.copyOf(used.keySet());
     if (keys.isEmpty()) {
-      return new PendingListing.Range("", Optional.empty(), MAX_LISTED);
+      return new PendingListing.Range("", KeyRange.ALL, Optional.empty(), MAX_LISTED);
     }
     String like = keys.get(random.nextInt(keys.size())).text();
     String prefix = like.substring(0, random.nextInt(like.length() + 1));
-    Optional<Key> after =
-        random.nextBoolean()
-            ? Optional.empty()
-            : Optional.of(keys.get(random.nextInt(keys.size())));
-    return new PendingListing.Range(prefix, after, random.nextInt(1, MAX_LISTED + 1));
+    Optional<Key> one = maybeOneOf(keys, random);
+    Optional<Key> other = maybeOneOf(keys, random);
+    boolean isReverse = random.nextBoolean();
+    KeyRange bounds =
+        KeyRange.areInOrder(one, other)
+            ? new KeyRange(one, other, isReverse)
+            : new KeyRange(other, one, isReverse);
+    return new PendingListing.Range(
+        prefix, bounds, maybeOneOf(keys, random), random.nextInt(1, MAX_LISTED + 1));
+  }
+
+  private static Optional<Key> maybeOneOf(List<Key> keys, RandomGenerator random) {
+    return random.nextInt(3) == 0
+        ? Optional.of(keys.get(random.nextInt(keys.size())))
+        : Optional.empty();
   }
 
   private void operate(Clients clients, int client) {

@@ -5,17 +5,12 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.KeyScope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.Predicate;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /// Reads the registers to which the rows of an index lead, in the order of the rows. It reads a few
 /// registers at a time. That is faster than one by one, and larger groups are no faster. Groups
@@ -37,28 +32,14 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
     List<StoredRegister> read(List<Place> places);
   }
 
-  private final RocksIterator rows;
-  private final Predicate<byte[]> belongs;
+  private final RowCursor rows;
   private final Source source;
   private final Queue<StoredRegister> ready = new ArrayDeque<>();
   private Optional<KeyScope.WithPrefix> skipping = Optional.empty();
 
-  /// @param first the row to begin with
-  /// @param after begin behind this row instead, if it comes later
-  /// @param belongs whether a row belongs to the selection; the first that does not ends it
-  IndexScan(
-      RocksDB db,
-      ColumnFamilyHandle index,
-      byte[] first,
-      Optional<byte[]> after,
-      Predicate<byte[]> belongs,
-      Source source) {
-    this.rows = db.newIterator(index);
-    this.belongs = belongs;
+  IndexScan(RowCursor rows, Source source) {
+    this.rows = rows;
     this.source = source;
-    after
-        .filter(row -> Arrays.compareUnsigned(row, first) >= 0)
-        .ifPresentOrElse(this::seekBehind, () -> rows.seek(first));
   }
 
   /// Makes the scan skip the rest of a folder where the scope allows that. A group of reads then
@@ -69,38 +50,28 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
     return this;
   }
 
-  private void seekBehind(byte... row) {
-    rows.seek(Arrays.copyOf(row, row.length + 1));
-  }
-
   @Override
   public boolean hasNext() {
-    while (ready.isEmpty() && hasRow()) {
+    while (ready.isEmpty() && rows.hasRow()) {
       for (StoredRegister stored : source.read(nextPlaces())) {
         ready.add(stored);
-        // A seek would clear the error of an iterator that has stopped.
         skipping
             .flatMap(scope -> scope.skipAfter(stored))
-            .filter(_ -> rows.isValid())
             .map(IndexTable::keyRow)
-            .ifPresent(this::seekBehind);
+            .ifPresent(rows::skipPast);
       }
     }
     return !ready.isEmpty();
   }
 
-  private boolean hasRow() {
-    return rows.isValid() && belongs.test(rows.key());
-  }
-
   private List<Place> nextPlaces() {
     List<Place> places = new ArrayList<>(AT_ONCE);
     for (boolean isInFolder = false;
-        !isInFolder && places.size() < AT_ONCE && hasRow();
-        rows.next()) {
+        !isInFolder && places.size() < AT_ONCE && rows.hasRow();
+        rows.advance()) {
       int partition = IndexTable.partitionOf(rows.value());
       if (!source.isLeftOut(partition)) {
-        Key key = IndexTable.keyOf(rows.key());
+        Key key = IndexTable.keyOf(rows.row());
         places.add(new Place(partition, key));
         isInFolder = skipping.flatMap(scope -> scope.level().folderOf(key)).isPresent();
       }
@@ -118,7 +89,7 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
 
   /// Fails if the scan ended early: an iterator also stops where it cannot read.
   void check() throws RocksDBException {
-    rows.status();
+    rows.check();
   }
 
   @Override

@@ -5,14 +5,15 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Indexed;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.Selection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
@@ -111,35 +112,34 @@ final class IndexTable {
 
   /// Opens a scan of a selection over several partitions.
   IndexScan scan(Selection selection, IndexScan.Source source) {
-    RocksDB db = database.db();
     return switch (selection) {
-      case Selection.ByKey(KeyScope.WithPrefix scope, Optional<Key> after, _) -> {
-        byte[] first = row(KEYS, scope.level().prefix().getBytes(StandardCharsets.UTF_8));
-        yield new IndexScan(
-                db,
-                database.index(),
-                first,
-                after.map(IndexTable::keyRow),
-                row -> begins(row, first),
-                source)
-            .skipping(scope);
-      }
+      case Selection.ByKey(KeyScope.WithPrefix scope, Optional<Key> after, _) ->
+          new IndexScan(keyRows(scope.level(), after), source).skipping(scope);
       case Selection.ByExpiry(long untilMillis, Optional<Expiry> after, _) ->
-          new IndexScan(
-              db,
-              database.index(),
-              new byte[] {EXPIRIES},
-              after.map(IndexTable::expiryRow),
-              row -> row[0] == EXPIRIES && ByteBuffer.wrap(row).getLong(1) <= untilMillis,
-              source);
+          new IndexScan(expiryRows(untilMillis, after), source);
       case Selection.InPartition _, Selection.ByKey(KeyScope.OfPartition _, _, _) ->
           throw new IllegalArgumentException("a partition is read without the index");
     };
   }
 
-  private static boolean begins(byte[] row, byte... prefix) {
-    return row.length >= prefix.length
-        && Arrays.equals(row, 0, prefix.length, prefix, 0, prefix.length);
+  private RowCursor keyRows(Level level, Optional<Key> after) {
+    KeyRange.Interval interval = level.range().remaining(level.prefix(), after);
+    return new RowCursor(
+        database,
+        row(KEYS, interval.lower().getBytes(StandardCharsets.UTF_8)),
+        row(KEYS, interval.upper().getBytes(StandardCharsets.UTF_8)),
+        level.range().isReverse());
+  }
+
+  private RowCursor expiryRows(long untilMillis, Optional<Expiry> after) {
+    byte[] from =
+        after
+            .map(IndexTable::expiryRow)
+            .map(row -> Arrays.copyOf(row, row.length + 1))
+            .orElse(row(EXPIRIES));
+    // Rows compare as unsigned bytes: a negative time would come last, and an overflow is harmless.
+    byte[] tooLate = ByteBuffer.allocate(Long.BYTES).putLong(Math.max(untilMillis, 0) + 1).array();
+    return new RowCursor(database, from, row(EXPIRIES, tooLate), false);
   }
 
   /// The row of a listed key.

@@ -9,6 +9,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ValueSummary;
@@ -64,6 +65,7 @@ public final class ListingCodec {
         out.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER, level.delimiter());
       }
       out.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER, skips);
+      encode(out, level.range());
     }
     out.end(message);
   }
@@ -81,14 +83,30 @@ public final class ListingCodec {
     unless(most > 0, "most");
     String delimiter = partOfKey(in.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER));
     boolean skips = in.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER);
+    KeyRange range = range(in);
     KeyScope scope =
         switch (field) {
           case ListingProto.ListKeys.PREFIX_FIELD_NUMBER ->
-              new KeyScope.WithPrefix(new Level(prefix, delimiter), skips);
+              new KeyScope.WithPrefix(new Level(prefix, delimiter, range), skips);
           case ListingProto.ListKeys.PARTITION_FIELD_NUMBER -> new KeyScope.OfPartition(partition);
           default -> throw UndecodableException.newer();
         };
     return new ListKeys(number, scope, after, most);
+  }
+
+  private static void encode(ProtoWriter out, KeyRange range) {
+    range
+        .start()
+        .ifPresent(key -> out.string(ListingProto.ListKeys.START_FIELD_NUMBER, key.text()));
+    range.end().ifPresent(key -> out.string(ListingProto.ListKeys.END_FIELD_NUMBER, key.text()));
+    out.bool(ListingProto.ListKeys.REVERSE_FIELD_NUMBER, range.isReverse());
+  }
+
+  private static KeyRange range(ProtoReader in) throws UndecodableException {
+    Optional<Key> start = ModelCodec.optionalKey(in, ListingProto.ListKeys.START_FIELD_NUMBER);
+    Optional<Key> end = ModelCodec.optionalKey(in, ListingProto.ListKeys.END_FIELD_NUMBER);
+    unless(KeyRange.areInOrder(start, end), "range");
+    return new KeyRange(start, end, in.bool(ListingProto.ListKeys.REVERSE_FIELD_NUMBER));
   }
 
   private static String partOfKey(String text) throws UndecodableException {

@@ -160,6 +160,8 @@ class TokensTest extends ApiTest {
     "shop,     GET,    /v1/kv/customers/1,                      403",
     "shop,     GET,    /v1/kv?prefix=orders/2026,               200",
     "shop,     GET,    /v1/kv?prefix=ord,                       403",
+    "shop,     GET,    /v1/kv?prefix=orders/&start=a&end=z,    200",
+    "shop,     GET,    /v1/kv?start=orders/&reverse=true,      403",
     "shop,     GET,    /v1/kv,                                  403",
     "shop,     GET,    /v1/kv?key=orders/1&prefix=,             400",
     "shop,     GET,    /v1/kv?count=true,                       403",

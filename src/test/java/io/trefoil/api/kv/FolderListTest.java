@@ -37,6 +37,8 @@ class FolderListTest {
     for (String form : List.of("&limit=1", "&limit=2&values=true", "&limit=4&partial=true", "")) {
       expire("c/", "c/1", "expired/", "expired/1");
       assertEquals(ENTRIES, pages(form), form);
+      expire("c/3", "expired/", "expired/1");
+      assertEquals(ENTRIES, pages(form + "&reverse=true"), form);
     }
     request().get(LEVEL + "&count=true").then().body("count", equalTo(ENTRIES.size()));
     request()
@@ -58,6 +60,25 @@ class FolderListTest {
     request().get("/v1/kv?prefix=tree/&count=true").then().body("count", equalTo(8));
   }
 
+  @Test
+  void aRangeHasTheSameKeysAndFoldersInBothDirections() {
+    await().until(() -> request().get("/q/health/ready").statusCode() == 200);
+    for (String key : List.of("a/1", "a/2", "b", "c", "d/1", "e")) {
+      request().body(key).put("/v1/kv?key=span/" + key).then().statusCode(204);
+    }
+    String range = "/v1/kv?start=span/a/2&end=span/d/1";
+    List<String> keys = List.of("span/a/2", "span/b", "span/c");
+    assertEquals(keys, request().get(range).path("keys.key"));
+    assertEquals(keys.reversed(), request().get(range + "&reverse=true").path("keys.key"));
+    request().get(range + "&count=true").then().body("count", equalTo(3));
+    request()
+        .get(range + "&prefix=span/&delimiter=/&reverse=true&values=true&after=span/c")
+        .then()
+        .body("keys.value", equalTo(List.of("b")))
+        .body("prefixes", equalTo(List.of("span/a/")));
+    request().get("/v1/kv?start=span/b&end=span/b&count=true").then().body("count", equalTo(0));
+  }
+
   /// Leaves values that have expired in the store. A read would remove them.
   private static void expire(String... keys) throws InterruptedException {
     for (String key : keys) {
@@ -68,7 +89,7 @@ class FolderListTest {
 
   private static List<String> pages(String form) {
     List<String> entries = new ArrayList<>();
-    for (String after = "tree"; after != null; ) {
+    for (String after = form.contains("reverse") ? "u" : "tree"; after != null; ) {
       var page = request().get(LEVEL + form + "&after=" + after);
       entries.addAll(page.path("keys.key"));
       entries.addAll(page.path("prefixes"));

@@ -147,6 +147,9 @@ class KeyListTest extends ApiTest {
     "count=1, count",
     "prefix=a&prefix=b, twice",
     "order=desc, order",
+    "reverse=1, reverse",
+    "start=b&end=a, start is greater than end",
+    "start=b&end=a&reverse=true, start is the lower bound",
   })
   void aWrongParameterIsNamed(String query, String message) {
     assertProblem(request().get("/v1/kv?" + query).then(), 400, "bad-request", "none")
@@ -154,7 +157,7 @@ class KeyListTest extends ApiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"after=", "after=%ff", "prefix=%ff"})
+  @CsvSource({"after=", "after=%ff", "prefix=%ff", "start=", "end=", "end=%ff"})
   void whatIsNoKeyIsRefused(String query) {
     assertProblem(request().get("/v1/kv?" + query).then(), 400, "bad-key", "none");
   }

@@ -16,6 +16,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -23,6 +24,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
@@ -91,6 +93,50 @@ class ListingMachineTest {
     assertEquals(List.of(ListedKey.disputed(new Key("a/1"))), page.keys());
     assertEquals(key("a/1"), page.next());
     assertEquals(List.of("a/2", "b"), names(list(FOLDERS, page.next(), 10)));
+  }
+
+  /// Node 1's answer ends at "e", while that of node 2 reaches down to "b". Node 2 has missed "d",
+  /// so the page must not go that far.
+  @Test
+  void aReversePageEndsWhereTheShortestAnswerEnds() {
+    for (String key : List.of("a", "a1", "b", "c", "z")) {
+      hold(key, value(1), 1, 2, 3);
+    }
+    hold("d", value(1), 1, 3);
+    hold("e", value(1), 1, 3);
+    hold("f", tombstone(1), 1, 2, 3);
+    hold("g", value(1), 1, 3);
+    net.site(3).crash();
+    KeyScope scope = reverse("a1", "z");
+    Outcome.Listed page = list(scope, Optional.empty(), 3);
+    assertEquals(List.of("g", "e"), names(page));
+    page = list(scope, page.next(), 10);
+    assertEquals(List.of("d", "c", "b", "a1"), names(page));
+    assertEquals(Optional.empty(), page.next());
+  }
+
+  @Test
+  void aReversePageEndsWhereVotersSkippedBelowAKeyThatMayHaveNoValue() {
+    for (String key : List.of("a", "b/", "b/1")) {
+      hold(key, value(1), 1, 2, 3);
+    }
+    hold("b/2", expiring(1, 1), 1, 2, 3);
+    KeyScope scope = reverse("a", "z");
+    Outcome.Listed page = list(scope, Optional.empty(), 10);
+    assertEquals(List.of(ListedKey.disputed(new Key("b/2"))), page.keys());
+    page = list(scope, page.next(), 1);
+    assertEquals(List.of("b/1"), names(page));
+    assertEquals(List.of("a"), names(list(scope, page.next(), 10)));
+  }
+
+  @Test
+  void aRangeShowsNoHiddenKeys() {
+    for (String key : List.of("a", HiddenKeys.of("x").text(), "u")) {
+      hold(key, value(1), 1, 2, 3);
+    }
+    var level = new Level("", "", new KeyRange(key(HiddenKeys.PREFIX), key("z"), true));
+    assertEquals(
+        List.of("u"), names(list(new KeyScope.WithPrefix(level, false), Optional.empty(), 10)));
   }
 
   /// The time that was left was once cut to whole milliseconds. Then a node asked without a pause
@@ -326,6 +372,11 @@ class ListingMachineTest {
 
   private static List<String> names(Outcome.Listed page) {
     return page.keys().stream().map(each -> each.key().text()).toList();
+  }
+
+  private static KeyScope reverse(String start, String end) {
+    return new KeyScope.WithPrefix(
+        new Level("", "/", new KeyRange(key(start), key(end), true)), true);
   }
 
   private static KeyScope prefix(String text) {

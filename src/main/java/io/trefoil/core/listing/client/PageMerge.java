@@ -18,6 +18,7 @@ import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ final class PageMerge {
 
   private final ClusterDirectory directory;
   private final KeyScope scope;
+  private final Comparator<Key> order;
   private final Set<Rule> rules;
   private final Map<NodeId, HeldKeys> answers = new LinkedHashMap<>();
 
@@ -49,6 +51,7 @@ final class PageMerge {
       ClusterDirectory directory, KeyScope scope, Map<NodeId, HeldKeys> all, Set<Rule> rules) {
     this.directory = directory;
     this.scope = scope;
+    this.order = scope.level().range();
     this.rules = rules;
     all.forEach(
         (node, answer) -> {
@@ -146,11 +149,11 @@ final class PageMerge {
   ///   expired
   ListedPage page(int most, long wallMillis) {
     Optional<Key> end =
-        answers.values().stream().flatMap(answer -> answer.end().stream()).min(Key::compareTo);
+        answers.values().stream().flatMap(answer -> answer.end().stream()).min(order);
     List<ListedKey> keys = new ArrayList<>();
     held(end).forEach((key, held) -> listed(key, held, wallMillis).ifPresent(keys::add));
-    Optional<Key> next = Stream.concat(end.stream(), gaps(keys)).min(Key::compareTo);
-    next.ifPresent(last -> keys.removeIf(each -> each.key().compareTo(last) > 0));
+    Optional<Key> next = Stream.concat(end.stream(), gaps(keys)).min(order);
+    next.ifPresent(last -> keys.removeIf(each -> order.compare(each.key(), last) > 0));
     return scope.level().fold(new ListedPage(keys, next), most);
   }
 
@@ -173,11 +176,11 @@ final class PageMerge {
 
   /// What each voter holds for each key up to `end`.
   private NavigableMap<Key, Map<NodeId, HeldKey>> held(Optional<Key> end) {
-    NavigableMap<Key, Map<NodeId, HeldKey>> held = new TreeMap<>();
+    NavigableMap<Key, Map<NodeId, HeldKey>> held = new TreeMap<>(order);
     answers.forEach(
         (node, answer) -> {
           for (HeldKey each : answer.keys()) {
-            if (end.isPresent() && each.key().compareTo(end.get()) > 0) {
+            if (end.isPresent() && order.compare(each.key(), end.get()) > 0) {
               break;
             }
             held.computeIfAbsent(each.key(), _ -> new LinkedHashMap<>(4)).put(node, each);

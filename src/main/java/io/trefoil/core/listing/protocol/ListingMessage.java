@@ -12,7 +12,7 @@ public sealed interface ListingMessage {
   /// Identifies the listing on the node that asks. An answer repeats the number of its question.
   long number();
 
-  /// Asks a voter which keys it holds, in the order of their bytes.
+  /// Asks a voter which keys it holds, in the order of the scope's range.
   ///
   /// @param after the answer starts after this key; empty for the first page
   /// @param most the maximum number of keys in the answer

@@ -11,7 +11,7 @@ public sealed interface KeyScope {
   /// How the keys form folders.
   Level level();
 
-  /// All keys that begin with a text, over all partitions.
+  /// The keys of a level, over all partitions.
   ///
   /// @param skips whether a voter skips the rest of a folder when it has found a value in it
   record WithPrefix(Level level, boolean skips) implements KeyScope {
@@ -26,7 +26,7 @@ public sealed interface KeyScope {
     /// The key behind which a voter goes on after this register; empty if it skips nothing.
     public Optional<Key> skipAfter(StoredRegister stored) {
       return skips && stored.register().record().flatMap(Record::value).isPresent()
-          ? level.folderOf(stored.key()).map(Key::lastWithPrefix)
+          ? level.folderOf(stored.key()).map(level.range()::lastWithPrefix)
           : Optional.empty();
     }
   }

@@ -12,7 +12,22 @@ import java.util.Optional;
 ///
 /// @param prefix the keys begin with this text; empty for all keys
 /// @param delimiter any text; if it is empty, there are no folders
-public record Level(String prefix, String delimiter) {
+/// @param range the bounds and the order of the keys. A key outside the bounds does not make its
+///   folder appear
+public record Level(String prefix, String delimiter, KeyRange range) {
+
+  /// A whole level, in ascending order.
+  public Level(String prefix, String delimiter) {
+    this(prefix, delimiter, KeyRange.ALL);
+  }
+
+  /// Whether the level has all keys of the store, and no folders.
+  public boolean hasAllKeys() {
+    return prefix.isEmpty()
+        && delimiter.isEmpty()
+        && range.start().isEmpty()
+        && range.end().isEmpty();
+  }
 
   /// The name of the folder in which a key lies; empty if it lies in none.
   public Optional<Key> folderOf(Key key) {
@@ -31,9 +46,10 @@ public record Level(String prefix, String delimiter) {
     return folderOf(key).filter(key::equals).isPresent();
   }
 
-  /// The last possible key of a key's folder; the key itself if it lies in none.
+  /// The last possible key of a key's folder, in the range's order; the key itself if it lies in
+  /// none.
   public Key endOf(Key key) {
-    return folderOf(key).map(Key::lastWithPrefix).orElse(key);
+    return folderOf(key).map(range::lastWithPrefix).orElse(key);
   }
 
   /// For each folder that is known to have a value, the first key that shows it.
@@ -62,6 +78,9 @@ public record Level(String prefix, String delimiter) {
         keys.subList(0, Math.min(most, keys.size())),
         next.map(
             key ->
-                folderOf(key).filter(witnesses::containsKey).map(Key::lastWithPrefix).orElse(key)));
+                folderOf(key)
+                    .filter(witnesses::containsKey)
+                    .map(range::lastWithPrefix)
+                    .orElse(key)));
   }
 }

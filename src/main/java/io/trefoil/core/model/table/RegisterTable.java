@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +22,7 @@ public final class RegisterTable {
   private final NavigableMap<Integer, NavigableMap<Key, Register>> partitions = new TreeMap<>();
 
   /// The partition of every key that has a value, or a deletion that may not be chosen yet.
-  private final NavigableMap<Key, Integer> listed = new TreeMap<>();
+  private final NavigableMap<String, Integer> listed = new TreeMap<>(Key::compare);
 
   /// The partition of every record that expires.
   private final NavigableMap<Expiry, Integer> expiries = new TreeMap<>();
@@ -87,7 +88,7 @@ public final class RegisterTable {
 
   /// The deletion of this key is chosen: a page over several partitions leaves the key out.
   public void unlist(Key key) {
-    listed.remove(key);
+    listed.remove(key.text());
   }
 
   /// Removes all registers of a partition.
@@ -110,9 +111,9 @@ public final class RegisterTable {
     Indexed was = Indexed.of(before);
     Indexed is = Indexed.of(after);
     if (is.isRemovedAfter(was)) {
-      listed.remove(key);
+      listed.remove(key.text());
     } else if (is.isAddedAfter(was)) {
-      listed.put(key, partition);
+      listed.put(key.text(), partition);
     }
     if (was.expiresAtMillis() != is.expiresAtMillis()) {
       expiries.remove(new Expiry(was.expiresAtMillis(), key));
@@ -180,36 +181,26 @@ public final class RegisterTable {
 
   private Iterator<StoredRegister> listed(
       KeyScope.WithPrefix scope, Optional<Key> after, Set<Integer> without) {
-    String prefix = scope.level().prefix();
+    KeyRange range = scope.level().range();
+    KeyRange.Interval interval = range.remaining(scope.level().prefix(), after);
+    var ascending = listed.subMap(interval.lower(), true, interval.upper(), false);
+    var places = range.isReverse() ? ascending.descendingMap() : ascending;
     return Stream.iterate(
-            first(prefix, after, without),
-            Optional::isPresent,
-            last ->
-                first(prefix, last.map(each -> scope.skipAfter(each).orElse(each.key())), without))
-        .map(Optional::orElseThrow)
+            places.firstEntry(),
+            Objects::nonNull,
+            place ->
+                places.higherEntry(
+                    without.contains(place.getValue())
+                        ? place.getKey()
+                        : scope.skipAfter(at(place)).map(Key::text).orElse(place.getKey())))
+        .filter(place -> !without.contains(place.getValue()))
+        .map(this::at)
         .iterator();
   }
 
-  private Optional<StoredRegister> first(String prefix, Optional<Key> after, Set<Integer> without) {
-    for (Map.Entry<Key, Integer> place : rest(prefix, after).entrySet()) {
-      Key key = place.getKey();
-      if (!key.text().startsWith(prefix)) {
-        break;
-      }
-      if (!without.contains(place.getValue())) {
-        return Optional.of(new StoredRegister(key, get(place.getValue(), key)));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private NavigableMap<Key, Integer> rest(String prefix, Optional<Key> after) {
-    Optional<Key> first = prefix.isEmpty() ? Optional.empty() : Optional.of(new Key(prefix));
-    boolean goesOn =
-        after.isPresent() && first.filter(key -> key.compareTo(after.get()) > 0).isEmpty();
-    return goesOn
-        ? listed.tailMap(after.get(), false)
-        : first.map(key -> listed.tailMap(key, true)).orElse(listed);
+  private StoredRegister at(Map.Entry<String, Integer> place) {
+    var key = new Key(place.getKey());
+    return new StoredRegister(key, get(place.getValue(), key));
   }
 
   private Stream<Map.Entry<Key, Integer>> expired(long untilMillis, Optional<Expiry> after) {

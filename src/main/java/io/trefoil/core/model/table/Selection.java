@@ -67,7 +67,7 @@ public sealed interface Selection {
     }
   }
 
-  /// Registers in the order of their keys, [without their
+  /// Registers in the order of the scope's [KeyRange], [without their
   /// content][io.trefoil.core.model.StoredRegister#withoutContent]. A scope over several partitions
   /// uses the index, so it finds only values, and tombstones whose deletion is not yet known to be
   /// chosen.
