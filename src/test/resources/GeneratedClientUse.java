@@ -23,11 +23,13 @@ void main(String[] arguments) throws Exception {
   var outcomes = keys.runBatch(new Batch().operations(List.of(put, get)), null, time).getOutcomes();
   IO.println("batch: " + outcomes.get(0).getStatus() + " " + outcomes.get(1).getOutcome());
 
-  var page = keys.listKeys("made/", "/", null, null, null, null, null, time);
+  var page = keys.listKeys("made/", "/", null, null, null, null, null, null, null, null, time);
   var first = page.getKeys().getFirst();
   IO.println("list: " + first.getKey() + " " + first.getSize() + " " + page.getPrefixes());
   IO.println(
-      "count: " + keys.listKeys("made/", null, null, null, null, null, true, time).getCount());
+      "count: "
+          + keys.listKeys("made/", null, "a", "z", true, null, null, null, null, true, time)
+              .getCount());
   IO.println("watch: " + keys.watchKeys(key, null, null, null, time, null).getResumed());
   IO.println("cluster: " + new ClusterApi(client).getCluster().getMembers().getFirst().getName());
 
