@@ -13,13 +13,14 @@ public final class EnvironmentCheck {
 
   private static final String PREFIX = "TREFOIL_";
 
-  /// Variables of the command line and its launcher.
+  /// Variables of the command line and its launcher, and the usual name for an application's nodes.
   private static final Set<String> OTHERS =
       Set.of(
           "TREFOIL_CA",
           "TREFOIL_CERT",
           "TREFOIL_CONTEXT",
           "TREFOIL_ENDPOINT",
+          "TREFOIL_ENDPOINTS",
           "TREFOIL_HEADER_FILE",
           "TREFOIL_JDK_PLACES",
           "TREFOIL_FENCING_TOKEN",

@@ -39,6 +39,7 @@ class EnvironmentCheckTest {
         "TREFOIL_COPY_BYTES_PER_SECOND",
         "TREFOIL_PEER_KEYS_0_",
         "TREFOIL_ENDPOINT",
+        "TREFOIL_ENDPOINTS",
         "TREFOIL_FENCING_TOKEN",
         "LEESE"
       })
