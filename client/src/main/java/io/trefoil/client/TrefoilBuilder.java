@@ -3,6 +3,7 @@ package io.trefoil.client;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
+import io.trefoil.client.http.RequestObserver;
 import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Tls;
 import io.trefoil.client.http.Transport;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -26,6 +28,7 @@ public final class TrefoilBuilder {
   private Duration retryTimeout = RetryPolicy.FOREVER;
   private Optional<ObjectMapper> mapper = Optional.empty();
   private boolean isBulk;
+  private RequestObserver observer = RequestObserver.NONE;
   private InstantSource wallClock = InstantSource.system();
 
   TrefoilBuilder() {}
@@ -145,6 +148,12 @@ public final class TrefoilBuilder {
     return this;
   }
 
+  /** Reports the outcome and the duration of every request to an observer, for metrics. */
+  public TrefoilBuilder observer(RequestObserver requests) {
+    observer = Objects.requireNonNull(requests, "observer");
+    return this;
+  }
+
   /** For tests that suspend the machine. */
   TrefoilBuilder wallClock(InstantSource clock) {
     wallClock = clock;
@@ -171,7 +180,8 @@ public final class TrefoilBuilder {
             credentials,
             tls,
             new RetryPolicy(timeout, retryTimeout, isBulk),
-            wallClock),
+            wallClock,
+            observer),
         new ValueCodec(mapper));
   }
 }

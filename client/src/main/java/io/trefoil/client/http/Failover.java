@@ -162,6 +162,13 @@ final class Failover {
    * operations; the calls share the deadline and the rounds.
    */
   Answer sendParts(HttpCall request) {
+    long begun = System.nanoTime();
+    Answer answer = answerTo(request);
+    nodes.observer.onAnswer(request, answer, Duration.ofNanos(System.nanoTime() - begun));
+    return answer;
+  }
+
+  private Answer answerTo(HttpCall request) {
     call = request;
     doubt = Optional.empty();
     Optional<Answer> settled;

@@ -41,6 +41,7 @@ final class Nodes {
   volatile List<Node> all;
 
   final RetryBudget budget;
+  final RequestObserver observer;
   final Credentials credentials;
   final InstantSource wallClock;
 
@@ -61,7 +62,9 @@ final class Nodes {
       Credentials credentials,
       Optional<SSLContext> tls,
       InstantSource wallClock,
-      RetryBudget budget) {
+      RetryBudget budget,
+      RequestObserver observer) {
+    this.observer = observer;
     this.budget = budget;
     this.all = endpoints.stream().map(endpoint -> new Node(endpoint, this::probe)).toList();
     this.current = all.get(0);

@@ -44,9 +44,11 @@ public final class Transport implements AutoCloseable {
       Credentials credentials,
       Optional<SSLContext> tls,
       RetryPolicy policy,
-      InstantSource wallClock) {
+      InstantSource wallClock,
+      RequestObserver observer) {
     this(
-        new Nodes(endpoints, credentials, tls, wallClock, new RetryBudget(System::nanoTime)),
+        new Nodes(
+            endpoints, credentials, tls, wallClock, new RetryBudget(System::nanoTime), observer),
         policy);
   }
 

@@ -108,7 +108,8 @@ class EventStreamTest extends StandIns implements WatchListener {
             new Credentials(List.of(), Optional.empty(), Optional.empty()),
             Optional.empty(),
             InstantSource.system(),
-            new RetryBudget(System::nanoTime));
+            new RetryBudget(System::nanoTime),
+            RequestObserver.NONE);
     var stream = new EventStream(nodes, "/", (name, data) -> !name.equals("put"), silence);
     try {
       assertEquals(

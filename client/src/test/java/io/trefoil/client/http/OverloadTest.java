@@ -232,7 +232,8 @@ class OverloadTest extends StandIns {
             new Credentials(List.of(HttpCall.DEADLINE, "60s"), Optional.empty(), Optional.empty()),
             Optional.empty(),
             InstantSource.system(),
-            new RetryBudget(budgetClock));
+            new RetryBudget(budgetClock),
+            RequestObserver.NONE);
   }
 
   private Failover failover(Duration timeout, Duration retryTimeout) {
