@@ -631,6 +631,7 @@
               <include>src/test/java/**/*.java</include>
               <include>client/src/**/*.java</include>
               <include>testkit/src/**/*.java</include>
+              <include>quarkus/*/src/**/*.java</include>
               <include>examples/*/src/**/*.java</include>
             </includes>
             <googleJavaFormat>
@@ -684,15 +685,14 @@
         </executions>
       </plugin>
 
-      <!-- The projects with poms of their own, in the order of their invoker.properties (decision 0068). -->
+      <!-- The libraries are a Maven build of their own, which needs the packaged server (decision 0068). -->
       <plugin>
         <artifactId>maven-invoker-plugin</artifactId>
         <version>${invoker-plugin.version}</version>
         <configuration>
           <projectsDirectory>${project.basedir}</projectsDirectory>
           <pomIncludes>
-            <pomInclude>client/pom.xml</pomInclude>
-            <pomInclude>testkit/pom.xml</pomInclude>
+            <pomInclude>libraries/pom.xml</pomInclude>
           </pomIncludes>
           <goals>
             <goal>--no-transfer-progress</goal>
@@ -721,7 +721,7 @@
   </build>
 
   <profiles>
-    <!-- ./mvnw verify -Pfull: every test, also those of client, test kit and example. -->
+    <!-- ./mvnw verify -Pfull: every test, also those of the libraries and the example. -->
     <profile>
       <id>full</id>
       <properties>
@@ -760,6 +760,7 @@
                     <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
                     <argLine>${trefoil.short-test-flags}</argLine>
                     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+                    <maven.javadoc.skip>true</maven.javadoc.skip>
                     <vertx.cacheDirBase>${project.build.directory}/vertx-cache</vertx.cacheDirBase>
                   </properties>
                 </configuration>
@@ -872,7 +873,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw package -Prelease: the archive, and beside it chart, client and test kit (decision 0080). -->
+    <!-- ./mvnw package -Prelease: the archive, and beside it the chart and the libraries (decision 0080). -->
     <profile>
       <id>release</id>
       <properties>
@@ -897,7 +898,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Client and test kit become jars in a repository under target. -->
+          <!-- The libraries become jars in a repository under target. -->
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
             <executions>
@@ -994,7 +995,7 @@
                       <fileset dir="${project.build.directory}/repository/io/trefoil" includes="*/${project.version}/*.jar,*/${project.version}/*.pom"/>
                     </copy>
                     <checksum algorithm="SHA-256" fileext=".sha256" format="MD5SUM" forceoverwrite="true">
-                      <fileset dir="${project.build.directory}" includes="*.tar.gz,*.tgz,trefoil-client-*,trefoil-testkit-*" excludes="*.sha256"/>
+                      <fileset dir="${project.build.directory}" includes="*.tar.gz,*.tgz,trefoil-client-*,trefoil-testkit-*,trefoil-libraries-*,quarkus-trefoil-*" excludes="*.sha256"/>
                     </checksum>
                   </target>
                 </configuration>

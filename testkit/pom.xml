@@ -4,24 +4,18 @@
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <groupId>io.trefoil</groupId>
+  <parent>
+    <groupId>io.trefoil</groupId>
+    <artifactId>trefoil-libraries</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../libraries/pom.xml</relativePath>
+  </parent>
   <artifactId>trefoil-testkit</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
 
   <name>Trefoil test kit</name>
   <description>Real Trefoil nodes for JUnit tests, which can kill, pause and restart them</description>
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-  </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.parameters>true</maven.compiler.parameters>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.platform.version>3.34.1</quarkus.platform.version>
     <trefoil.packaged>${project.basedir}/../target/quarkus-app</trefoil.packaged>
   </properties>
 
@@ -31,47 +25,20 @@
       <artifactId>trefoil-client</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The user's project brings JUnit, and Quarkus if it uses TrefoilTestResource. -->
+    <!-- The user's project brings JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>6.0.3</version>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-junit</artifactId>
-      <version>${quarkus.platform.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-test-common</artifactId>
-      <version>${quarkus.platform.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>6.0.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>4.3.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -79,18 +46,7 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
-        <configuration>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing</arg>
-            <arg>-Werror</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
         <configuration>
           <archive>
             <manifestEntries>
@@ -123,10 +79,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.5</version>
         <configuration>
-          <!-- The kit must work without Quarkus. -->
-          <classpathDependencyExcludes>io.quarkus:quarkus-junit,io.quarkus:quarkus-test-common</classpathDependencyExcludes>
           <systemPropertyVariables>
             <!-- There it starts sooner. The example uses the server in the kit. -->
             <trefoil.testkit.server>${trefoil.packaged}</trefoil.testkit.server>

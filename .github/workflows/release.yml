@@ -36,6 +36,8 @@ jobs:
             target/trefoil-chart-*
             target/trefoil-client-*
             target/trefoil-testkit-*
+            target/trefoil-libraries-*
+            target/quarkus-trefoil-*
 
   publish:
     needs: package

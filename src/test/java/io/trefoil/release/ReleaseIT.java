@@ -121,13 +121,19 @@ class ReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"client", "testkit"})
+  @ValueSource(
+      strings = {
+        "trefoil-client",
+        "trefoil-testkit",
+        "quarkus-trefoil",
+        "quarkus-trefoil-deployment"
+      })
   void theJarsAreBesideIt(String name) {
     Assumptions.assumeTrue(
         Files.exists(folder.resolve(NAME + "/lib")), "the native build has none");
-    for (String end : List.of(".jar", ".pom", ".jar.sha256")) {
-      assertTrue(
-          Files.exists(TARGET.resolve("trefoil-" + name + "-" + Release.VERSION + end)), end);
+    for (String end : List.of(".jar", "-sources.jar", "-javadoc.jar", ".pom", ".jar.sha256")) {
+      assertTrue(Files.exists(TARGET.resolve(name + "-" + Release.VERSION + end)), end);
     }
+    assertTrue(Files.exists(TARGET.resolve("trefoil-libraries-" + Release.VERSION + ".pom")));
   }
 }

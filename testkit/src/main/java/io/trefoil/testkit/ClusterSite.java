@@ -73,6 +73,7 @@ final class ClusterSite {
             "--resp-port=" + ports(node).resp(),
             "--stop-with=" + ProcessHandle.current().pid(),
             "-Dquarkus.http.host=" + NodePorts.HOST,
+            "-Dquarkus.http.insecure-requests=enabled",
             "-Dtrefoil.peer.host=" + NodePorts.HOST));
     settings.forEach((name, value) -> words.add("-D" + name + "=" + value));
     File log = folder.resolve(name(node) + ".log").toFile();

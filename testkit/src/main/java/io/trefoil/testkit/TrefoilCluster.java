@@ -33,7 +33,8 @@ import org.opentest4j.TestAbortedException;
  * <p>In a static field, the tests of a class share the cluster and its keys, and it is {@linkplain
  * #heal healed} before each of them. In an instance field, each test gets a new cluster. After a
  * failed test, the ends of the logs are printed, and the files stay. You can also call {@link
- * #start} and {@link #close} yourself. For Quarkus, see {@link TrefoilTestResource}.
+ * #start} and {@link #close} yourself. A Quarkus application gets its nodes from the extension
+ * {@code quarkus-trefoil} instead.
  */
 public final class TrefoilCluster
     implements AutoCloseable,
@@ -148,7 +149,7 @@ public final class TrefoilCluster
     if (nodes.isEmpty()) {
       throw new IllegalStateException(
           "The cluster does not run. Give its field @RegisterExtension, or call start()."
-              + " A @QuarkusTest needs TrefoilTestResource instead.");
+              + " A @QuarkusTest injects the DevCluster of quarkus-trefoil instead.");
     }
     return nodes;
   }
@@ -267,7 +268,7 @@ public final class TrefoilCluster
    * Prints the ends of the logs and keeps the files, unless the test was only aborted by an
    * assumption.
    */
-  void testThrew(Throwable thrown) {
+  private void testThrew(Throwable thrown) {
     if (!(thrown instanceof TestAbortedException)) {
       keepLogs();
       nodes.forEach(node -> System.err.println(node.endOfLog()));

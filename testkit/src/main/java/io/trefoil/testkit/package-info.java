@@ -1,5 +1,2 @@
-/**
- * Real Trefoil nodes for tests: {@link io.trefoil.testkit.TrefoilCluster} for JUnit, and {@link
- * io.trefoil.testkit.TrefoilTestResource} for Quarkus.
- */
+/** Real nodes for JUnit tests. Begin with {@link io.trefoil.testkit.TrefoilCluster}. */
 package io.trefoil.testkit;

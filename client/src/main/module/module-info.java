@@ -1,0 +1,8 @@
+/** The Java client of Trefoil. Begin with {@link io.trefoil.client.Trefoil}. */
+module io.trefoil.client {
+  requires transitive com.fasterxml.jackson.databind;
+  requires java.net.http;
+
+  exports io.trefoil.client;
+  exports io.trefoil.client.http;
+}

@@ -1,0 +1,39 @@
+package io.trefoil.quarkus.runtime;
+
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.HttpCall;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import org.eclipse.microprofile.health.HealthCheck;
+import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.eclipse.microprofile.health.Readiness;
+
+/**
+ * Is up if any node answers and accepts the application's token. It reads no key, because the token
+ * may be limited to a prefix.
+ */
+@Readiness
+@Singleton
+public class TrefoilHealthCheck implements HealthCheck {
+  /** Half of the timeout that Quarkus gives to the probes of Kubernetes. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final Trefoil store;
+
+  TrefoilHealthCheck(Trefoil store) {
+    this.store = store.withTimeout(TIMEOUT);
+  }
+
+  @Override
+  public HealthCheckResponse call() {
+    var response = HealthCheckResponse.named("Trefoil connection health check");
+    try {
+      Answer.Done answer = store.send(HttpCall.get("/v1/whoami"));
+      return response.up().withData("node", answer.header(Answer.COORDINATOR)).build();
+    } catch (TrefoilException e) {
+      return response.down().withData("reason", e.getMessage()).build();
+    }
+  }
+}
