@@ -71,7 +71,13 @@ class TidyTest {
 
   /// Every Java and protobuf source, in the order of their names.
   private static Stream<Path> all() {
-    return Stream.of("src", "client/src", "testkit/src", "examples/tickets/src")
+    return Stream.of(
+            "src",
+            "client/src",
+            "testkit/src",
+            "quarkus/runtime/src",
+            "quarkus/deployment/src",
+            "examples/shop/src")
         .flatMap(TidyTest::sources);
   }
 

@@ -5,10 +5,10 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.acme</groupId>
-  <artifactId>tickets</artifactId>
+  <artifactId>shop</artifactId>
   <version>1.0.0-SNAPSHOT</version>
 
-  <name>Tickets</name>
+  <name>Shop</name>
   <description>A Quarkus application that keeps its state in Trefoil</description>
 
   <properties>
@@ -34,18 +34,16 @@
   <dependencies>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-rest</artifactId>
+      <artifactId>quarkus-rest-jackson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler</artifactId>
     </dependency>
     <dependency>
       <groupId>io.trefoil</groupId>
-      <artifactId>trefoil-client</artifactId>
+      <artifactId>quarkus-trefoil</artifactId>
       <version>${trefoil.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.trefoil</groupId>
-      <artifactId>trefoil-testkit</artifactId>
-      <version>${trefoil.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
