@@ -11,14 +11,17 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Is up if any node answers and accepts the application's token. It reads no key, because the token
- * may be limited to a prefix.
+ * Is up if any node is ready and accepts the application's token. It reads no key, because the
+ * token may be limited to a prefix.
  */
 @Readiness
 @Singleton
 public class TrefoilHealthCheck implements HealthCheck {
   /** Half of the timeout that Quarkus gives to the probes of Kubernetes. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final HttpCall READY =
+      HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
 
   private final Trefoil store;
 
@@ -30,6 +33,7 @@ public class TrefoilHealthCheck implements HealthCheck {
   public HealthCheckResponse call() {
     var response = HealthCheckResponse.named("Trefoil connection health check");
     try {
+      store.send(READY);
       Answer.Done answer = store.send(HttpCall.get("/v1/whoami"));
       return response.up().withData("node", answer.header(Answer.COORDINATOR)).build();
     } catch (TrefoilException e) {
