@@ -21,6 +21,7 @@ import io.trefoil.core.operation.TransactionStep.Commit;
 import io.trefoil.core.operation.TransactionStep.Release;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.simulation.history.ClientCall;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -239,5 +240,25 @@ class TransactionsTest extends TransactionScript {
   private Stream<Record> records(Key key) {
     return Stream.of(0, 1, 2)
         .map(voter -> network.site(voter).register(key).record().orElseThrow());
+  }
+
+  /// Node 1 is a voter, so the proposer knows how long its slowest answer took.
+  @Test
+  void anEarlierFreezeOfTheCoordinatorDoesNotLengthenTheWait() {
+    write(add(A, 0), ALL);
+    network.site(1).pause(Duration.ofMillis(1_500));
+    write(add(A, 0), ALL);
+    network.run(1_600, connect(ALL));
+    for (int i = 0; i < 20; i++) {
+      write(add(A, 0), ALL);
+    }
+    freezeAt(step(TransactionStep.Commit.class, A), transfer(5), 1);
+    network.site(1).crash();
+    long since = network.now().millis();
+
+    write(add(A, 1).within(8_000), 4, 0, 2);
+
+    long waited = network.now().millis() - since;
+    assertTrue(waited < 1_000, waited + " ms");
   }
 }

@@ -122,7 +122,7 @@ public final class LockMonitor {
   private boolean mayBeRunning(Watched lock, RegisterTurn turn) {
     long sinceNanos = turn.nanos() - MAX_SILENT_TICKS * TICK.toNanos();
     return lock.silentTicks < MAX_SILENT_TICKS && !givenUp.contains(lock.owner)
-        || context.trips().showsLife(lock.owner.coordinator(), sinceNanos, turn.now());
+        || context.trips().isAnswering(lock.owner.coordinator(), sinceNanos, turn.now());
   }
 
   private void inquire(TransactionId owner, boolean mustYield, RegisterTurn turn) {

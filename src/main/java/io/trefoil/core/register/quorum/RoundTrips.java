@@ -102,6 +102,12 @@ public final class RoundTrips {
     return windows.showsLife(voter, sinceNanos, now.nanos());
   }
 
+  /// Whether a node has answered a question of this one at or after a time on the monotonic clock,
+  /// or within its usual timeout.
+  public boolean isAnswering(NodeId voter, long sinceNanos, Now now) {
+    return windows.isAnswering(voter, sinceNanos, now.nanos());
+  }
+
   /// How long each voter takes to answer.
   public AnswerTimes answerTimes() {
     return answerTimes;

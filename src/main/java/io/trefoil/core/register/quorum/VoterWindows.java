@@ -160,6 +160,14 @@ final class VoterWindows {
             >= Math.min(sinceNanos, nanos - Math.min(4 * window.slowestNanos, LOST_NANOS));
   }
 
+  /// Whether a voter has answered a question at or after `sinceNanos`, or within its usual timeout.
+  /// Unlike [#showsLife], this soon forgets a single pause.
+  boolean isAnswering(NodeId voter, long sinceNanos, long nanos) {
+    Window window = windows.get(voter);
+    return window != null
+        && window.answeredNanos >= Math.min(sinceNanos, nanos - answerTimes.timeoutNanos(voter));
+  }
+
   /// Whether a voter is behind, and its window is full now.
   boolean isFull(NodeId voter) {
     Window window = windows.get(voter);
