@@ -135,19 +135,27 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
       apply(change.key(), change.version(), change.value());
     }
 
-    /** A failure concerns only this key, so it must not end a listing. */
     private void apply(String key, String version, Optional<Value> value) {
-      try {
-        if (value.isEmpty()) {
-          versions.remove(key);
-          if (values.remove(key) != null) {
-            listener.onChange(key, Optional.empty());
-          }
-        } else if (!version.equals(versions.put(key, version))) {
-          T object = store.codec.decode(key, value.get(), type);
-          values.put(key, object);
-          listener.onChange(key, Optional.of(object));
+      if (value.isEmpty()) {
+        versions.remove(key);
+        if (values.remove(key) != null) {
+          tell(key, Optional.empty());
         }
+      } else if (!version.equals(versions.put(key, version))) {
+        try {
+          values.put(key, store.codec.decode(key, value.get(), type));
+        } catch (MalformedValueException e) {
+          listener.onListenerError(e);
+          return;
+        }
+        tell(key, Optional.of(values.get(key)));
+      }
+    }
+
+    /** A failure concerns only this key, so it must not end a listing. */
+    private void tell(String key, Optional<T> value) {
+      try {
+        listener.onChange(key, value);
       } catch (Exception e) {
         listener.onListenerError(e);
       }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * or a {@link Value} as it is. Anything else is stored as JSON, by the {@link
  * TrefoilBuilder#objectMapper}; if that fails, the call throws {@link IllegalArgumentException}.
  * The methods that take a {@code Class} do the reverse, and throw {@link MalformedValueException}
- * if a value does not fit it.
+ * if a value does not fit it, or {@link IllegalArgumentException} if Jackson cannot create that
+ * class at all.
  *
  * <h2>Errors</h2>
  *

@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,7 +17,8 @@ final class ValueCodec {
     static final ObjectMapper MAPPER =
         new ObjectMapper()
             .findAndRegisterModules()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
   }
 
   ValueCodec(Optional<ObjectMapper> own) {
@@ -63,6 +65,15 @@ final class ValueCodec {
         throw new IOException("it is null");
       }
       return object;
+    } catch (InvalidDefinitionException e) {
+      throw new IllegalArgumentException(
+          "Jackson cannot create a "
+              + type.getTypeName()
+              + " for '"
+              + key
+              + "': "
+              + e.getOriginalMessage(),
+          e);
     } catch (IOException e) {
       throw new MalformedValueException(key, type, e);
     }

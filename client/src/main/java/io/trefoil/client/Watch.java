@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 /**
  * A running watch, which reports changes to its {@link WatchListener} until the watch or its client
  * is closed. If its node dies or freezes, it resumes at another node, and it keeps trying through
- * any outage. It ends with an error only if a node refuses it, or {@link
- * WatchLifecycle#onListenerError} throws.
+ * any outage. It ends with an error only if a node refuses it, the listener throws an {@link
+ * Error}, or {@link WatchLifecycle#onListenerError} throws.
  */
 public final class Watch implements AutoCloseable {
 
@@ -135,8 +135,10 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  static boolean isTemporary(Exception e) {
-    return e instanceof NotDoneException failure && failure.isWorthRepeating();
+  static boolean isTemporary(Throwable e) {
+    return e instanceof NotDoneException failure
+        ? failure.isWorthRepeating()
+        : e != null && isTemporary(e.getCause());
   }
 
   boolean isClosed() {

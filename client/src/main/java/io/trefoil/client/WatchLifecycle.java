@@ -6,7 +6,8 @@ package io.trefoil.client;
  *
  * <p>An exception from a listener goes to {@link #onListenerError}, and the watch continues. If
  * {@code onBegin} or {@code onChange} throws a {@link NotDoneException} that is worth repeating, as
- * during an outage, that method is called again until it succeeds.
+ * during an outage, or an exception with such a cause, that method is called again until it
+ * succeeds.
  */
 public interface WatchLifecycle {
 
@@ -29,7 +30,10 @@ public interface WatchLifecycle {
    */
   default void onListenerError(Exception cause) {
     System.getLogger(Watch.class.getName())
-        .log(System.Logger.Level.WARNING, "a listener has failed; its watch continues", cause);
+        .log(
+            System.Logger.Level.WARNING,
+            "a watch could not deliver an event, and continues",
+            cause);
   }
 
   /**

@@ -38,7 +38,8 @@ class TypedValuesTest extends StandIns implements TypedListener<Integer> {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{\"ratePercent\":2l}", "", "null", "[]", "{} {}"})
+  @ValueSource(
+      strings = {"{\"ratePercent\":2l}", "", "null", "[]", "{\"ratePercent\":0.5}", "{} {}"})
   void aMalformedValueNamesItsKey(String json) {
     Trefoil store = client(node(Reply.done(json)));
     String message =
@@ -81,6 +82,20 @@ class TypedValuesTest extends StandIns implements TypedListener<Integer> {
     assertThrows(UnsupportedOperationException.class, map::clear);
     map.close();
     assertFalse(map.isCurrent());
+  }
+
+  @Test
+  void aClassThatJacksonCannotCreateIsNoMalformedValue() {
+    Trefoil store = client(node(Reply.begun(BEGIN), page(key("a", "{}"))));
+    assertThrows(IllegalArgumentException.class, () -> store.liveMap("", Runnable.class));
+  }
+
+  @Test
+  void aListenerIsCalledAgainAfterAnOutageEvenIfItWrapsTheException() {
+    Trefoil store =
+        withoutRetries(node(Reply.begun(BEGIN + put("a", "1")), NO_QUORUM, Reply.done("read")));
+    store.watch("a", change -> told.add(store.async().get("b").join().orElseThrow().text()));
+    StandIn.await(() -> told.contains("read"));
   }
 
   @Test
