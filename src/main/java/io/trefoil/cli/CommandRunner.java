@@ -44,6 +44,7 @@ import io.trefoil.cli.simulate.SimulateCommand;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
+import io.trefoil.runtime.settings.ProgramName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -156,7 +157,17 @@ public final class CommandRunner {
         .setExecutionStrategy(parsed -> execute(console, parsed));
     line.getSubcommands().values().forEach(CommandRunner::separate);
     listExitCodes(line);
+    nameProgramInExamples(line);
     return line;
+  }
+
+  private static void nameProgramInExamples(CommandLine command) {
+    command
+        .getHelpSectionMap()
+        .put(
+            CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER,
+            help -> ProgramName.in(help.footer()));
+    command.getSubcommands().values().forEach(CommandRunner::nameProgramInExamples);
   }
 
   /// Shows the message of a parser that refuses an argument, without the name of its exception.

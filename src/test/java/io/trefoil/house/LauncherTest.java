@@ -94,6 +94,22 @@ class LauncherTest {
   }
 
   @Test
+  void theBuildShowsItsPhases() throws Exception {
+    script(
+        "mvnw", "echo '[INFO] --- compiler:3:compile (default-compile) @ trefoil ---'; echo noise");
+    String said = run("local");
+    assertTrue(said.contains("2/4 compiling") && !said.contains("noise"), said);
+  }
+
+  @Test
+  void theProgramLearnsByWhichNameItWasCalled() throws Exception {
+    script("jdk/bin/java", "echo \"$_TREFOIL_COMMAND\"");
+    assertTrue(
+        said(List.of("bash", "-c", "cd \"$0\"; ./trefoil local", home.toString()))
+            .endsWith("\n./trefoil\n"));
+  }
+
+  @Test
   void twoCommandsAtOnceBuildOnce() throws Exception {
     assumeTrue(Files.exists(Path.of("/usr/bin/flock")), "this system has no flock");
     script("mvnw", "echo built >>builds; sleep 1; touch target/quarkus-app/app.aot");

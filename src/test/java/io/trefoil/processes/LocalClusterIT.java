@@ -68,7 +68,7 @@ class LocalClusterIT {
     String readme = Files.readString(Path.of("README.md"));
     int begin = readme.indexOf("./trefoil put");
     String example = readme.substring(begin, readme.indexOf("```", begin));
-    ProcessHandle killed = cluster.process(1);
+    ProcessHandle killed = cluster.process(3);
     for (String line : example.lines().toList()) {
       String[] parts = line.substring("./trefoil ".length()).split(" +# ");
       String output = cluster.type(parts[0]);

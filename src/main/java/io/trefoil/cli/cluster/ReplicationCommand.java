@@ -6,6 +6,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.runtime.settings.Replication;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -40,6 +41,8 @@ public final class ReplicationCommand extends ResultCommand {
     nodes.send(HttpCall.post("/v1/cluster/replication", body.toString()));
     printResult(
         body.put("outcome", "done"),
-        "each key gets " + replicas + " replicas; 'trefoil await-stable' waits for that");
+        "each key gets "
+            + replicas
+            + ProgramName.in(" replicas; 'trefoil await-stable' waits for that"));
   }
 }

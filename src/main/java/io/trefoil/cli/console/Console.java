@@ -1,6 +1,7 @@
 package io.trefoil.cli.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.runtime.settings.ProgramName;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
 
   /// Prints one message or error to `err`, after the program's name.
   public void message(String message) {
-    err.println("trefoil: " + message);
+    err.println("trefoil: " + ProgramName.in(message));
     err.flush();
   }
 

@@ -63,6 +63,11 @@ public final class ChildProcess {
     return command;
   }
 
+  /// The CPU time that it has used; zero if the system does not tell.
+  Duration cpuTime() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
   /// Whether the process is running.
   public boolean isAlive() {
     return process.isAlive();

@@ -55,12 +55,12 @@ public final class LocalCluster implements AutoCloseable {
 
   /// Waits until every node is ready.
   ///
-  /// @param timeout the longest time to wait
+  /// @param timeout how long to wait without [progress][StartDeadline]
   /// @param progress takes the number of ready nodes, repeatedly
   /// @throws CommandFailedException if a node ends or the time is over; the message has the last
   ///   lines of its log
   public void awaitReady(Duration timeout, IntConsumer progress) throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    var deadline = new StartDeadline(timeout, readinessPoll::hasStarted, System::nanoTime);
     List<ChildProcess> waiting = new ArrayList<>(children());
     while (!waiting.isEmpty()) {
       children().stream()
@@ -69,7 +69,7 @@ public final class LocalCluster implements AutoCloseable {
           .ifPresent(this::endedEarly);
       waiting.removeIf(childProcess -> readinessPoll.isReady(childProcess.node()));
       progress.accept(children().size() - waiting.size());
-      if (!waiting.isEmpty() && System.nanoTime() > deadline) {
+      if (!waiting.isEmpty() && deadline.isOver(waiting)) {
         throw tooLate(waiting.getFirst(), timeout);
       }
       Thread.sleep(waiting.isEmpty() ? Duration.ZERO : POLL_INTERVAL);
@@ -109,7 +109,7 @@ public final class LocalCluster implements AutoCloseable {
   ///   [#awaitReady]
   String startAgain(String name, Duration timeout) throws IOException, InterruptedException {
     ChildProcess child = replace(name);
-    long deadline = System.nanoTime() + timeout.toNanos();
+    var deadline = new StartDeadline(timeout, readinessPoll::hasStarted, System::nanoTime);
     while (!readinessPoll.isReady(child.node())) {
       List<String> down =
           children().stream().filter(each -> !each.isAlive()).map(LocalCluster::name).toList();
@@ -119,7 +119,7 @@ public final class LocalCluster implements AutoCloseable {
       if (!down.isEmpty() && readinessPoll.hasStarted(child.node())) {
         return name + " has started; still down: " + String.join(", ", down);
       }
-      if (System.nanoTime() > deadline) {
+      if (deadline.isOver(List.of(child))) {
         throw tooLate(child, timeout);
       }
       Thread.sleep(POLL_INTERVAL);
@@ -208,7 +208,11 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private static CommandFailedException tooLate(ChildProcess childProcess, Duration timeout) {
-    String what = childProcess.node().name() + " is not ready after " + timeout.toSeconds() + " s";
+    String what =
+        childProcess.node().name()
+            + " is not ready after "
+            + timeout.toSeconds()
+            + " s without progress (--start-timeout)";
     return new CommandFailedException(ExitCode.REFUSED, what + log(childProcess));
   }
 

@@ -99,7 +99,8 @@ public final class LocalCommand extends ResultCommand {
       names = "--start-timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "How long to wait until all nodes are ready. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long to wait for starting nodes that make no progress. Default: ${DEFAULT-VALUE}.")
   private int startTimeoutSeconds;
 
   @Option(

@@ -9,6 +9,7 @@ import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.Table;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.runtime.settings.Replication;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class LocalRun {
   /// stopped.
   ///
   /// @param fresh whether to delete the data of earlier runs
-  /// @param timeout how long to wait until the nodes are ready
+  /// @param timeout how long to wait for nodes that make no progress
   /// @throws CommandFailedException if the cluster cannot start; then no node is running
   void run(LocalPlan wanted, NodeCommandLine program, boolean fresh, Duration timeout)
       throws IOException, InterruptedException {
@@ -107,7 +108,7 @@ final class LocalRun {
 
   /// A command as the user types it.
   private String commandLine(String verb, LocalNode node, LocalPlan plan) {
-    String line = "trefoil local " + verb + " " + node.name();
+    String line = ProgramName.in("trefoil local ") + verb + " " + node.name();
     return isDefault(plan)
         ? line
         : line + " " + NodeCommandLine.shellText(List.of("--data", plan.folder().toString()));
@@ -177,6 +178,8 @@ final class LocalRun {
     String first = plan.nodes().getFirst().http();
     String last = plan.nodes().getLast().http();
     LocalNode node = plan.nodes().getFirst();
+    LocalNode victim = plan.nodes().getLast(); // not the node that serves the console
+
     return List.of(
         "",
         "data     " + plan.folder() + "  (kept; --fresh deletes it)",
@@ -184,10 +187,11 @@ final class LocalRun {
         "API      " + first + "/q/swagger-ui",
         "try      curl -X PUT -H 'Content-Type: text/plain' -d hello " + first + "/v1/kv/greeting",
         "         curl " + last + "/v1/kv/greeting",
-        "         trefoil get greeting" + (isDefault(plan) ? "" : " -e " + plan.endpoints()),
+        ProgramName.in("         trefoil get greeting")
+            + (isDefault(plan) ? "" : " -e " + plan.endpoints()),
         "         redis-cli -p " + node.respPort() + " get greeting",
-        "crash    " + commandLine("kill", node, plan),
-        "         " + commandLine("start", node, plan),
+        "crash    " + commandLine("kill", victim, plan),
+        "         " + commandLine("start", victim, plan),
         "stop     Ctrl-C");
   }
 

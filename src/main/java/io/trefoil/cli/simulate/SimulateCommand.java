@@ -4,6 +4,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.simulation.Scenario;
 import io.trefoil.simulation.Simulation;
 import io.trefoil.simulation.SimulationSettings;
@@ -179,7 +180,7 @@ public final class SimulateCommand extends ResultCommand {
     if (isJson()) {
       console.json(runs.json());
     } else if (isSingle) {
-      console.print(runs.last().summary());
+      console.print(ProgramName.in(runs.last().summary()));
     } else {
       runs.lines().forEach(console::print);
     }

@@ -2,6 +2,7 @@ package io.trefoil.cli.simulate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.simulation.Report;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class SimulationRuns {
     }
     if (!isClean()) {
       lines.add("the first violated run:");
-      lines.addAll(violated.getFirst().summary().lines().toList());
+      lines.addAll(ProgramName.in(violated.getFirst().summary()).lines().toList());
       lines.add("violated seeds: " + String.join(" ", seeds()));
     }
     return lines;

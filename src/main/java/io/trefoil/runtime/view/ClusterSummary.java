@@ -4,6 +4,7 @@ import static io.trefoil.runtime.view.MemberNames.are;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.trefoil.core.model.MemberStatus;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.runtime.view.ClusterView.Member;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,12 @@ public record ClusterSummary(String level, String message, String reason, String
   private static final int FULL_PERCENT = 100;
   private static final String WAIT =
       "No action is needed. To wait until the cluster is stable, run 'trefoil await-stable'.";
+
+  /// Writes the suggested commands as the user must type them.
+  public ClusterSummary {
+    message = ProgramName.in(message);
+    advice = advice == null ? null : ProgramName.in(advice);
+  }
 
   /// Sums up a view.
   static ClusterSummary of(ClusterView view) {

@@ -74,7 +74,7 @@ class LocalClusterTest {
     var refused =
         assertThrows(
             CommandFailedException.class, () -> cluster.awaitReady(Duration.ofSeconds(1), _ -> {}));
-    assertTrue(refused.getMessage().startsWith("node-1 is not ready after 1 s; the last lines"));
+    assertTrue(refused.getMessage().startsWith("node-1 is not ready after 1 s without progress"));
   }
 
   @Test
