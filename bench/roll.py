@@ -23,7 +23,7 @@ def built(commit, folder):
 
 
 def replace(cluster, n, checkout):
-    """Follows the steps of docs/guides/operations.md."""
+    """Follows the steps of docs/operations/upgrading.md."""
     subprocess.run([cluster.path / "trefoil", "prepare-stop", f"n{n}", "--wait", "300",
                     "-e", f"127.0.0.1:{cluster.port + n}"], check=True)
     cluster.stop(only=[n], by=signal.SIGTERM)

@@ -26,7 +26,7 @@ cluster:
   seeds: 3
   # -- The replication factor: with 3 any one pod may fail, with 5 any two, which needs at least five pods. It applies
   # when the cluster is founded, and sets the disruption budget.
-  # To change a running cluster: docs/guides/operations.md, "Five replicas".
+  # To change a running cluster: docs/operations/deploying.md, "Five replicas".
   replication: 3
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
   # cluster's `name`, its keys in `peerEncryption.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
@@ -35,14 +35,14 @@ cluster:
   # -- DNS domain of the Kubernetes cluster, part of the seeds' names.
   domain: cluster.local
 
-# -- Other settings of the nodes, without the prefix `trefoil.` (docs/guides/operations.md, "Settings"). Example:
+# -- Other settings of the nodes, without the prefix `trefoil.` (docs/reference/settings.md, "Settings"). Example:
 # {eviction-delay: 2m, storage.sync: always, limits.open-operations: 20000}. A change restarts the pods one by
 # one.
 settings: {}
 
 peerEncryption:
   # -- Secret with the keys that encrypt packets between the pods (`trefoil.peer.keys-file`). Empty: the chart makes
-  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/guides/operations.md,
+  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/guides/security.md,
   # "Peer encryption").
   existingSecret: ""
   # -- Entry of the secret that has the keys.
@@ -84,7 +84,7 @@ access:
 
 image:
   # -- Repository of the image, such as registry.example.org/trefoil. You must set it: there is no public image, so
-  # build and push your own (docs/guides/operations.md, "Image").
+  # build and push your own (docs/operations/kubernetes.md, "Image").
   repository: ""
   # -- Tag of the image. Empty: the chart's appVersion.
   tag: ""
@@ -124,7 +124,7 @@ scaleDown:
 persistence:
   # -- Keeps data on a volume per pod. false: data is in memory only. If all pods restart, the data is lost.
   enabled: true
-  # -- Size of each pod's volume. To change it later takes three steps (docs/guides/operations.md, "A larger volume").
+  # -- Size of each pod's volume. To change it later takes three steps (docs/operations/kubernetes.md, "A larger volume").
   size: 10Gi
   # -- Storage class. null: the cluster's default; "": volumes that you made beforehand.
   storageClassName: null

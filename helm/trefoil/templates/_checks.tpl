@@ -4,7 +4,7 @@
 {{- $seeds := int .Values.cluster.seeds -}}
 {{- $own := not .Values.cluster.externalSeeds -}}
 {{- if not .Values.image.repository -}}
-{{- fail "image.repository is empty, and there is no public image: build one (docs/guides/operations.md, \"Image\"), push it to your registry, and set image.repository=REGISTRY/trefoil and image.tag." -}}
+{{- fail "image.repository is empty, and there is no public image: build one (docs/operations/kubernetes.md, \"Image\"), push it to your registry, and set image.repository=REGISTRY/trefoil and image.tag." -}}
 {{- end -}}
 {{- $factor := int .Values.cluster.replication -}}
 {{- if and (ne $factor 3) (ne $factor 5) -}}

@@ -1,6 +1,6 @@
 {{- /* Secrets of the release's own. They are hooks, so that they are there before the job that runs before an upgrade,
 and that a rollback does not bring an old key back. An upgrade leaves the key alone, and keeps the token that it finds.
-Only on request, pods that run without a key first learn it and go on without (docs/guides/operations.md, "Peer encryption"). */ -}}
+Only on request, pods that run without a key first learn it and go on without (docs/guides/security.md, "Peer encryption"). */ -}}
 {{- $name := include "trefoil.name" . -}}
 {{- if not (or .Values.peerEncryption.existingSecret (include "trefoil.secret" (dict "root" . "name" "peers") | fromJson)) }}
 apiVersion: v1

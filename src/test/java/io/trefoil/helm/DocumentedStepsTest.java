@@ -31,7 +31,7 @@ class DocumentedStepsTest {
   static List<HasMetadata> manifests() throws IOException {
     String text =
         Files.readString(Path.of("docs/guides/runbooks/README.md"))
-            + Files.readString(Path.of("docs/guides/operations.md"));
+            + Files.readString(Path.of("docs/operations/kubernetes.md"));
     KubernetesSerialization reader = new KubernetesSerialization();
     return MANIFEST
         .matcher(text)

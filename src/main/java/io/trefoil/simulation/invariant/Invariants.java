@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The rules that must hold after every event, and those that must hold at rest
-/// (docs/guides/testing.md).
+/// (docs/internals/simulator.md).
 public final class Invariants {
 
   private Invariants() {}

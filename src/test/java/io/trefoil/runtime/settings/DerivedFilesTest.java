@@ -24,7 +24,7 @@ class DerivedFilesTest {
     for (DeclaredSetting setting : DeclaredSetting.all()) {
       table.append(setting.row());
     }
-    assertPart("docs/guides/operations.md", "(\\| `trefoil.` .*\n(?:\\|.*\n)+)", table.toString());
+    assertPart("docs/reference/settings.md", "(\\| `trefoil.` .*\n(?:\\|.*\n)+)", table.toString());
   }
 
   @Test

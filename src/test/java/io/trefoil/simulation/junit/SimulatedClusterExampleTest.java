@@ -8,7 +8,7 @@ import io.trefoil.core.operation.Outcome;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The example of docs/guides/testing.md.
+/// The example of docs/internals/simulator.md.
 class SimulatedClusterExampleTest {
 
   @SimulatedTest(nodes = 5, seeds = 5)
