@@ -15,8 +15,6 @@ final class ReadinessReporter {
   /// The reason for waiting is checked after this many polls, and printed if it is a new one.
   private static final int POLLS_PER_MESSAGE = 50;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
   private final NodeFacade node;
   private final Console console;
   private final boolean json;
@@ -39,7 +37,7 @@ final class ReadinessReporter {
         }
         Thread.sleep(POLL_INTERVAL);
       }
-      report(node.cluster().await().atMost(TIMEOUT));
+      report(node.cluster().await().indefinitely());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
