@@ -29,6 +29,11 @@ import java.util.stream.Stream;
 /// A member that is alive stays, and the order never changes. If the council shrinks, those that
 /// are away go first, even if they are away only for a short time. So the steward stays the same,
 /// and no map is made only to reorder the council.
+///
+/// There is one exception. While a zone is away, its seats go to the other zones, and one of those
+/// may get a majority. If that lasted, the loss of that zone would stop the whole cluster. So a
+/// zone with a majority gives up its last seat as soon as a zone with at least two fewer can take
+/// it.
 final class CouncilPlanner {
 
   private static final int SAFE = 3;
@@ -70,11 +75,21 @@ final class CouncilPlanner {
     if (seats.isEmpty()) {
       return council;
     }
+    others.stream().min(fewestOfZone(seats, known)).ifPresent(next -> spread(seats, next, known));
     council.stream()
         .filter(node -> !seats.contains(node) && mayReturn(known.get(node), snapshot))
         .limit(size - seats.size())
         .forEach(seats::add);
     return inOrder(council, seats.subList(0, GenesisSettings.odd(seats.size())));
+  }
+
+  /// Gives a candidate the last seat of a zone that has a majority, if that is more even.
+  private static void spread(List<NodeId> seats, MapMember next, TreeMap<NodeId, MapMember> known) {
+    long allowed = Math.max(seats.size() / 2, seatsInZoneOf(next, seats, known) + 1);
+    seats.reversed().stream()
+        .filter(seat -> seatsInZoneOf(known.get(seat), seats, known) > allowed)
+        .findFirst()
+        .ifPresent(seat -> seats.set(seats.indexOf(seat), next.id()));
   }
 
   /// Whether a member can join the council now: it is alive and has reported. Without a report its
@@ -103,8 +118,12 @@ final class CouncilPlanner {
 
   private static Comparator<MapMember> fewestOfZone(
       List<NodeId> seats, TreeMap<NodeId, MapMember> known) {
-    return Comparator.<MapMember>comparingLong(
-            m -> seats.stream().filter(s -> known.get(s).zone().equals(m.zone())).count())
+    return Comparator.<MapMember>comparingLong(m -> seatsInZoneOf(m, seats, known))
         .thenComparing(MapMember::id);
+  }
+
+  private static long seatsInZoneOf(
+      MapMember member, List<NodeId> seats, TreeMap<NodeId, MapMember> known) {
+    return seats.stream().filter(seat -> known.get(seat).zone().equals(member.zone())).count();
   }
 }

@@ -520,6 +520,27 @@ final class MapPlannerTest {
   }
 
   @Test
+  void aZoneHasAMajorityOnlyWhileTheThirdZoneIsAway() {
+    found(3);
+    var all = IntStream.rangeClosed(1, 9).mapToObj(n -> zoned(n, "zone-" + n % 3)).toList();
+    all.forEach(this::there);
+    settle();
+    assertEquals(2, mostInOneZone(map.council()));
+
+    List.of(2, 5, 8).forEach(i -> seen.see(all.get(i), Presence.DEAD, LONG));
+    settle();
+    assertEquals(3, mostInOneZone(map.council()));
+    sets().forEach(set -> assertEquals(2, mostInOneZone(set)));
+
+    all.forEach(this::there);
+    settle();
+    assertEquals(5, map.council().size());
+    assertEquals(2, mostInOneZone(map.council()));
+    assertEquals(id(1), map.council().getFirst());
+    sets().forEach(set -> assertEquals(1, mostInOneZone(set)));
+  }
+
+  @Test
   void threeSeatsStayThreeWhenOneHolderIsDeadForGood() {
     found(3);
     dead(2, LONG);
@@ -928,6 +949,11 @@ final class MapPlannerTest {
       assertTrue(map.isSound());
     }
     throw new AssertionError("the map does not come to rest");
+  }
+
+  private long mostInOneZone(List<NodeId> nodes) {
+    var zones = nodes.stream().map(node -> map.member(node).orElseThrow().zone()).toList();
+    return zones.stream().mapToLong(z -> zones.stream().filter(z::equals).count()).max().orElse(0);
   }
 
   private List<List<NodeId>> sets() {
