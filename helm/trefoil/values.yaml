@@ -201,6 +201,11 @@ podDisruptionBudget:
 
 # -- Placement on different machines. soft: if possible; hard: always; none: not considered.
 antiAffinity: soft
+# -- For large machines: a pod uses about three cores, so let up to this many share a machine. Each machine is then
+# a zone, instead of `zone.fromLabel`, and the replicas of a key go to different machines. `replicas` must be high
+# enough to need `cluster.replication` machines. If fewer machines are left after a failure, one of them gets two
+# replicas. 0: no limit, and the replicas' placement does not consider machines.
+maxPodsPerMachine: 0
 # -- Placement across zones. With whenUnsatisfiable DoNotSchedule a pod waits if its zone would get too many.
 topologySpread:
   enabled: true

@@ -16,6 +16,17 @@
 {{- if and (lt $replicas 3) (not .Values.allowFewerThanThree) -}}
 {{- fail (printf "replicas is %d, but the replication factor is 3: use 3 or more, or set allowFewerThanThree=true and cluster.seeds=%d for a cluster that may fail." $replicas $replicas) -}}
 {{- end -}}
+{{- $perMachine := int .Values.maxPodsPerMachine -}}
+{{- $tooFew := mul $perMachine (sub $factor 1) -}}
+{{- if and $own $perMachine (le $replicas $tooFew) -}}
+{{- fail (printf "With maxPodsPerMachine=%d, the %d pods fit on fewer machines than a key has replicas: set replicas to at least %d, or lower maxPodsPerMachine." $perMachine $replicas (add1 $tooFew)) -}}
+{{- end -}}
+{{- if and $perMachine .Values.zone.value -}}
+{{- fail "maxPodsPerMachine makes each machine a zone, but zone.value gives all pods the same zone: set only one of them." -}}
+{{- end -}}
+{{- if and (gt $perMachine 1) (eq .Values.antiAffinity "hard") (not .Values.affinity) -}}
+{{- fail "maxPodsPerMachine lets pods share a machine, but antiAffinity=hard forbids that: use soft." -}}
+{{- end -}}
 {{- if and $own (gt $seeds $replicas) -}}
 {{- fail (printf "cluster.seeds is %d, but replicas is %d: the first map needs every seed, so there must be at least as many pods." $seeds $replicas) -}}
 {{- end -}}

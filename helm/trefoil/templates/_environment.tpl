@@ -9,6 +9,9 @@
 {{- if .Values.zone.value }}
 - name: TREFOIL_NODE_ZONE
   value: {{ .Values.zone.value | quote }}
+{{- else if .Values.maxPodsPerMachine }}
+- name: TREFOIL_NODE_ZONE
+  valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
 {{- else if .Values.zone.fromLabel }}
 - name: TREFOIL_NODE_ZONE
   valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ .Values.zone.fromLabel }}']"}}

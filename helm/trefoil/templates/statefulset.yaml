@@ -83,8 +83,19 @@ spec:
                 labelSelector:
                   matchLabels: {{- include "trefoil.nodeSelector" . | nindent 20 }}
       {{- end }}
-      {{- if .Values.topologySpread.enabled }}
+      {{- if or .Values.topologySpread.enabled .Values.maxPodsPerMachine }}
       topologySpreadConstraints:
+      {{- end }}
+      {{- if .Values.maxPodsPerMachine }}
+        # With fewer machines than minDomains, which is always so, maxSkew is a limit for each machine.
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: {{ .Values.maxPodsPerMachine }}
+          minDomains: 1000000
+          whenUnsatisfiable: DoNotSchedule
+          labelSelector:
+            matchLabels: {{- include "trefoil.nodeSelector" . | nindent 14 }}
+      {{- end }}
+      {{- if .Values.topologySpread.enabled }}
         - topologyKey: {{ .Values.topologySpread.topologyKey | quote }}
           maxSkew: {{ .Values.topologySpread.maxSkew }}
           whenUnsatisfiable: {{ .Values.topologySpread.whenUnsatisfiable }}

@@ -218,6 +218,18 @@ class ChartManifestsTest {
   }
 
   @Test
+  void podsThatShareAMachineShareAZoneAndAreLimitedInNumber() {
+    StatefulSet set = set("replicas: 5\nmaxPodsPerMachine: 2");
+    assertEquals("spec.nodeName", environment(set).get("TREFOIL_NODE_ZONE"));
+    assertEquals(2, pod(set).getTopologySpreadConstraints().size());
+    var limit = pod(set).getTopologySpreadConstraints().getFirst();
+    assertEquals("kubernetes.io/hostname", limit.getTopologyKey());
+    assertEquals(2, limit.getMaxSkew());
+    assertEquals(1_000_000, limit.getMinDomains());
+    assertEquals("DoNotSchedule", limit.getWhenUnsatisfiable());
+  }
+
+  @Test
   void podsSpreadOverMachinesAndZones() {
     PodSpec soft = pod(set(""));
     var preferred =

@@ -23,6 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChartValuesTest {
 
   @Test
+  void valuesThatContradictTheLimitForAMachineAreRefused() {
+    String two = "maxPodsPerMachine: 2\nreplicas: 8\n";
+    valuesThatCannotWorkAreRefusedByName(two + "cluster: {replication: 5}", "at least 9");
+    valuesThatCannotWorkAreRefusedByName(two + "zone: {value: east}", "only one of them");
+    valuesThatCannotWorkAreRefusedByName(two + "antiAffinity: hard", "use soft");
+  }
+
+  @Test
   void theChartPassesLint() {
     LintResult result = new Helm(Chart.FOLDER).lint().strict().call();
     assertFalse(result.isFailed(), () -> String.join("\n", result.getMessages()));
@@ -112,6 +120,8 @@ class ChartValuesTest {
         "extraEnv: [{name: TREFOIL_LEASE, value: 3s}]   | belong under settings",
         "extraEnv: {TREFOIL_LEASE: 3s}                  | /extraEnv",
         "antiAffinity: perhaps                          | /antiAffinity",
+        "maxPodsPerMachine: -1                          | /maxPodsPerMachine",
+        "maxPodsPerMachine: 2                           | set replicas to at least 5",
         "replica: 5                                     | 'replica' not allowed",
         "image: {digest: latest}                        | /image/digest"
       })
