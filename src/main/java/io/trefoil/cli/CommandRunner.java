@@ -5,6 +5,7 @@ import io.trefoil.cli.access.TokenCommand;
 import io.trefoil.cli.backup.BackupCommand;
 import io.trefoil.cli.backup.RestoreCommand;
 import io.trefoil.cli.bench.BenchCommand;
+import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.cluster.AwaitStableCommand;
 import io.trefoil.cli.cluster.ClusterCommand;
@@ -257,6 +258,11 @@ public final class CommandRunner {
       print(console, failure);
     }
     console.message(failure.getMessage());
+    for (var mixin : last(parsed).commandSpec().mixins().values()) {
+      if (mixin.userObject() instanceof EndpointOptions options) {
+        options.adviceOn(failure).ifPresent(console::message);
+      }
+    }
     return failure.exitCode().code();
   }
 

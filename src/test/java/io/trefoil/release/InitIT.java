@@ -65,6 +65,8 @@ class InitIT {
       copyAndStart(node);
     }
     type("await-stable --wait 300 --context trefoil");
+    assertEquals(3, run("export XDG_STATE_HOME=$PWD && " + on(1), "get greeting"), said());
+    assertTrue(said().contains("add --context trefoil"), said());
     type("put greeting hello --context trefoil " + WaitLimit.OPTION);
     assertThrows(ConnectException.class, () -> new Socket(network.address(1), 8080).close());
 

@@ -14,6 +14,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -64,7 +65,9 @@ record CertificateAuthority(NodeCertificate own) {
   }
 
   /// A node's certificate, with a new key. It also names `localhost`, for commands on that machine.
-  Issued issue(ClusterHost host, Instant now, Instant end) {
+  ///
+  /// @param shared the names that all nodes have, such as that of a load balancer
+  Issued issue(ClusterHost host, List<String> shared, Instant now, Instant end) {
     try {
       KeyPair keys = newKeys();
       X509Certificate issuer = own.chain().getFirst();
@@ -77,7 +80,7 @@ record CertificateAuthority(NodeCertificate own) {
                   Extension.extendedKeyUsage,
                   false,
                   new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
-              .addExtension(Extension.subjectAlternativeName, false, namesOf(host))
+              .addExtension(Extension.subjectAlternativeName, false, namesOf(host, shared))
               .addExtension(
                   Extension.authorityKeyIdentifier,
                   false,
@@ -88,9 +91,10 @@ record CertificateAuthority(NodeCertificate own) {
     }
   }
 
-  private static GeneralNames namesOf(ClusterHost host) {
+  private static GeneralNames namesOf(ClusterHost host, List<String> shared) {
     return new GeneralNames(
-        Stream.of(host.name(), host.address(), "localhost", "127.0.0.1")
+        Stream.concat(
+                Stream.of(host.name(), host.address(), "localhost", "127.0.0.1"), shared.stream())
             .distinct()
             .filter(name -> IPAddress.isValid(name) || ClusterHost.isDnsName(name))
             .map(

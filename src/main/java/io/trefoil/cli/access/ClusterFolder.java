@@ -20,11 +20,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The folder that `trefoil init` writes: the secrets of a cluster, and under `nodes` a folder for
-/// each machine. Only its owner can read it. A new folder appears whole or not at all.
+/// each node. Only its owner can read it. A new folder appears whole or not at all.
 final class ClusterFolder {
 
   static final String AUTHORITY = "ca.crt";
@@ -37,15 +38,17 @@ final class ClusterFolder {
   private static final String PEER_KEYS = "peer-keys";
   private static final String NODE_TOKEN = "node.token";
   private static final String SETTINGS = "config/application.properties";
+  private static final String CLIENT = "client.env";
+  private static final String SHARED_NAMES = "shared-names";
   private static final String UNIT = "trefoil.service";
 
   /// What all nodes have. Their folders have links, so one change of the file reaches all of them.
   private static final List<String> SHARED = List.of(TOKENS, PEER_KEYS, NODE_TOKEN, AUTHORITY);
 
   private static final int SEEDS = 3;
-  private static final int PEER_PORT = 7400;
 
   private final Path path;
+  private final int days;
 
   /// Fills a folder that nobody sees yet.
   private interface Filler {
@@ -53,18 +56,21 @@ final class ClusterFolder {
   }
 
   /// The folder at a path, whether it exists or not.
-  ClusterFolder(Path path) {
+  ///
+  /// @param days for how long the certificates that it issues are valid
+  ClusterFolder(Path path, int days) {
     this.path = path;
+    this.days = days;
   }
 
-  /// Writes it for a new cluster.
-  ///
-  /// @param days for how long the nodes' certificates are valid
-  void create(String cluster, List<ClusterHost> hosts, int days) throws IOException {
+  /// Writes it for a new cluster. The seeds are the first node of each of the first machines.
+  void create(String cluster, List<ClusterNode> nodes, List<String> sharedNames)
+      throws IOException {
     String seeds =
-        hosts.stream()
+        nodes.stream()
+            .filter(node -> node.peerPort() == nodes.getFirst().peerPort())
             .limit(SEEDS)
-            .map(host -> host.at(PEER_PORT))
+            .map(ClusterNode::peerAddress)
             .collect(Collectors.joining(","));
     createWhole(
         path,
@@ -89,107 +95,159 @@ final class ClusterFolder {
               """
                   .formatted(cluster, seeds, PEER_KEYS, TOKENS, CERTIFICATE));
           Files.createDirectory(folder.resolve("nodes"), OwnerOnly.FOLDER);
-          new ClusterFolder(folder).add(hosts, days);
+          var draft = new ClusterFolder(folder, days);
+          draft.share(sharedNames);
+          draft.add(nodes);
         });
   }
 
   /// Writes the folders of more nodes.
-  void add(List<ClusterHost> hosts, int days) throws IOException {
-    List<ClusterHost> known = new ArrayList<>(hosts());
-    for (ClusterHost host : hosts) {
-      for (ClusterHost other : known) {
-        if (host.collidesWith(other)) {
-          throw new CommandFailedException(
-              ExitCode.USAGE, "%s has the name or the address of %s".formatted(host, other));
-        }
-      }
-      known.add(host);
-    }
-    CertificateAuthority authority = authority();
-    for (ClusterHost host : hosts) {
-      createWhole(nodeFolder(host), folder -> fill(folder, host, authority, days));
+  void add(List<ClusterNode> nodes) throws IOException {
+    for (ClusterNode node : nodes) {
+      createWhole(nodeFolder(node), folder -> fill(folder, node));
     }
   }
 
-  private void fill(Path folder, ClusterHost host, CertificateAuthority authority, int days)
-      throws IOException {
+  private void fill(Path folder, ClusterNode node) throws IOException {
     for (String name : SHARED) {
       Files.createLink(folder.resolve(name), path.resolve(name));
     }
-    certify(folder, host, authority, days);
+    certify(folder, node);
     Files.createDirectory(folder.resolve(SETTINGS).getParent(), OwnerOnly.FOLDER);
     write(
         folder.resolve(SETTINGS),
-        """
-        %s
-
-        # This node.
-        trefoil.node.name=%s
-        trefoil.peer.advertise=%s
-        """
-            .formatted(
-                Files.readString(path.resolve(COMMON)).strip(), host.name(), host.address()));
+        Files.readString(path.resolve(COMMON)).strip() + "\n\n# This node.\n" + node.settings());
     write(
-        folder.resolve("client.env"),
+        folder.resolve(CLIENT),
         """
         # For 'trefoil prepare-stop' in the unit.
         TREFOIL_NODE_NAME=%s
-        TREFOIL_ENDPOINT=https://localhost:8443
+        TREFOIL_ENDPOINT=%s
         TREFOIL_CA=%s
         TREFOIL_TOKEN_FILE=%s
         """
-            .formatted(host.name(), AUTHORITY, NODE_TOKEN));
+            .formatted(node.name(), node.localEndpoint(), AUTHORITY, NODE_TOKEN));
     try (InputStream unit = ClusterFolder.class.getResourceAsStream("/systemd/" + UNIT)) {
-      AtomicFile.write(folder.resolve(UNIT), unit.readAllBytes());
+      write(
+          folder.resolve(node.service() + ".service"),
+          new String(unit.readAllBytes(), StandardCharsets.UTF_8)
+              .replaceAll("(?<=/var/lib/|StateDirectory=)trefoil", node.service()));
     }
   }
 
   /// Gives every node a new certificate with a new key.
   ///
+  /// @param sharedNames more names for these and all later certificates
   /// @return the nodes
-  List<ClusterHost> renew(int days) throws IOException {
-    List<ClusterHost> hosts = hosts();
-    CertificateAuthority authority = authority();
-    for (ClusterHost host : hosts) {
-      certify(nodeFolder(host), host, authority, days);
+  List<ClusterNode> renew(List<String> sharedNames) throws IOException {
+    List<ClusterNode> nodes = layout().nodes();
+    share(sharedNames);
+    for (ClusterNode node : nodes) {
+      certify(nodeFolder(node), node);
     }
-    return hosts;
+    return nodes;
+  }
+
+  /// Writes a machine's new address into its certificates, and into the settings of all nodes.
+  ///
+  /// @return whether the seeds have changed
+  boolean move(AddressChange change) throws IOException {
+    for (ClusterNode node : change.moved()) {
+      certify(nodeFolder(node), node);
+      edit(nodeFolder(node).resolve(CLIENT), text -> change.inEndpoints(text, "TREFOIL_ENDPOINT"));
+    }
+    for (ClusterNode node : layout().nodes()) {
+      edit(nodeFolder(node).resolve(SETTINGS), change::inSettings);
+    }
+    return edit(path.resolve(COMMON), change::inSettings);
+  }
+
+  /// Changes the text of a file, and tells whether that made a difference.
+  static boolean edit(Path file, UnaryOperator<String> change) throws IOException {
+    String before = Files.readString(file);
+    String after = change.apply(before);
+    if (after.equals(before)) {
+      return false;
+    }
+    write(file.toRealPath(), after);
+    return true;
+  }
+
+  private void share(List<String> names) throws IOException {
+    Stream<String> all = Stream.concat(sharedNames().stream(), checked(names).stream()).distinct();
+    write(path.resolve(SHARED_NAMES), all.map(name -> name + "\n").collect(Collectors.joining()));
+  }
+
+  private List<String> sharedNames() throws IOException {
+    Path file = path.resolve(SHARED_NAMES);
+    String text = Files.exists(file) ? Files.readString(file) : "";
+    return checked(text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
+  }
+
+  private static List<String> checked(List<String> sharedNames) {
+    for (String name : sharedNames) {
+      if (!ClusterHost.isAddress(name)) {
+        throw new CommandFailedException(
+            ExitCode.USAGE,
+            "the shared name '%s' must be a DNS name or an IP address, without a port or a wildcard"
+                .formatted(name));
+      }
+    }
+    return sharedNames;
   }
 
   /// Certificate and key are one file, so that a node never sees only one of them renewed.
-  private static void certify(
-      Path folder, ClusterHost host, CertificateAuthority authority, int days) throws IOException {
+  private void certify(Path folder, ClusterNode node) throws IOException {
+    CertificateAuthority authority = authority();
     Instant now = Instant.now();
     Instant end = Collections.min(List.of(now.plus(Duration.ofDays(days)), authority.own().end()));
-    var issued = authority.issue(host, now, end);
+    var issued = authority.issue(node.host(), sharedNames(), now, end);
     write(folder.resolve(CERTIFICATE), issued.certificate() + issued.key());
   }
 
   /// When a node's certificate expires.
-  Instant endOf(ClusterHost host) throws IOException {
-    return NodeCertificate.read(Files.readString(nodeFolder(host).resolve(CERTIFICATE))).end();
+  Instant endOf(ClusterNode node) throws IOException {
+    return NodeCertificate.read(Files.readString(nodeFolder(node).resolve(CERTIFICATE))).end();
   }
 
   /// The folder to copy to a machine.
-  Path nodeFolder(ClusterHost host) {
-    return path.resolve("nodes").resolve(host.name());
+  Path nodeFolder(ClusterNode node) {
+    return path.resolve("nodes").resolve(node.name());
   }
 
-  private List<ClusterHost> hosts() throws IOException {
+  /// The name of the cluster, and of its context.
+  String clusterName() throws IOException {
+    return settingsIn(path.resolve(COMMON)).getProperty("trefoil.cluster.name", "");
+  }
+
+  /// The nodes that have a folder.
+  ClusterLayout layout() throws IOException {
     if (Files.notExists(path.resolve(COMMON))) {
       throw new CommandFailedException(
           ExitCode.USAGE, path + " is no folder of 'trefoil init --hosts'; name that with --dir");
     }
-    List<ClusterHost> hosts = new ArrayList<>();
+    List<ClusterNode> nodes = new ArrayList<>();
     try (Stream<Path> entries = Files.list(path.resolve("nodes"))) {
       for (Path folder : entries.filter(each -> !isHidden(each)).sorted().toList()) {
-        var settings = new Properties();
-        settings.load(new StringReader(Files.readString(folder.resolve(SETTINGS))));
-        String address = settings.getProperty("trefoil.peer.advertise", "");
-        hosts.add(ClusterHost.parse(folder.getFileName() + "=" + address));
+        nodes.add(nodeIn(folder));
       }
     }
-    return hosts;
+    return new ClusterLayout(nodes);
+  }
+
+  private static ClusterNode nodeIn(Path folder) throws IOException {
+    Path file = folder.resolve(SETTINGS);
+    try {
+      return ClusterNode.read(folder.getFileName().toString(), settingsIn(file));
+    } catch (NumberFormatException _) {
+      throw new CommandFailedException(ExitCode.USAGE, file + " has a port that is not a number");
+    }
+  }
+
+  private static Properties settingsIn(Path file) throws IOException {
+    var settings = new Properties();
+    settings.load(new StringReader(Files.readString(file)));
+    return settings;
   }
 
   private static boolean isHidden(Path entry) {

@@ -2,12 +2,11 @@ package io.trefoil.cli.access;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.core.model.Address;
 import org.bouncycastle.util.IPAddress;
 
-/// A machine for one node.
+/// A machine. In a rehearsal, a loopback address stands for one.
 ///
-/// @param name the node's name, which is also that of its folder
+/// @param name its name, after which its nodes are named
 /// @param address its DNS name or IP address
 record ClusterHost(String name, String address) {
 
@@ -20,18 +19,12 @@ record ClusterHost(String name, String address) {
   static ClusterHost parse(String text) {
     String[] parts = text.strip().split("=", 2);
     var host = new ClusterHost(parts[0], parts[parts.length - 1]);
-    if (!isName(host.name) || !(isDnsName(host.address) || IPAddress.isValid(host.address))) {
+    if (!isName(host.name) || !isAddress(host.address)) {
       throw new CommandFailedException(
           ExitCode.USAGE,
           ("'%s' is no host. Write a DNS name, an IPv4 address, or NAME=ADDRESS, without a port."
                   + " A name has letters, digits, dashes and dots")
               .formatted(text));
-    }
-    if (host.address.matches("[0.:]+|127\\.[0-9.]+|::1|(?i:localhost)")) {
-      throw new CommandFailedException(
-          ExitCode.USAGE,
-          "no other machine reaches a node at %s; for a cluster on this one, use 'trefoil local'"
-              .formatted(host.address));
     }
     return host;
   }
@@ -45,14 +38,19 @@ record ClusterHost(String name, String address) {
     return isName(text) && !text.matches("(.*\\.)?[0-9]+");
   }
 
-  /// Whether both would be the same node.
-  boolean collidesWith(ClusterHost other) {
-    return name.equalsIgnoreCase(other.name) || address.equalsIgnoreCase(other.address);
+  /// Whether a text is a DNS name or an IP address to which one can connect, unlike `0.0.0.0`.
+  static boolean isAddress(String text) {
+    return isDnsName(text) || (IPAddress.isValid(text) && !text.matches("[0.:]+"));
   }
 
-  /// Its address with a port.
-  String at(int port) {
-    return new Address(address, port).toString();
+  /// Whether no other machine reaches it.
+  boolean isLoopback() {
+    return address.matches("127\\.[0-9.]+|::1|(?i:localhost)");
+  }
+
+  /// Whether both are written with the same address. DNS is not asked.
+  boolean hasAddressOf(ClusterHost other) {
+    return address.equalsIgnoreCase(other.address);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -28,16 +29,20 @@ import picocli.CommandLine.Option;
     description =
         "Writes a folder for each node, and a context for this command line. Copy each folder to"
             + " its machine, and start the node there. Keep the rest: it is needed to add a node"
-            + " and to renew certificates. Only --renew replaces files.",
+            + " and to renew certificates. Only --renew and --move replace files.",
     footer = {
       "  trefoil init --hosts a.example,b.example,c.example",
       "  trefoil init --hosts a=10.0.0.1,b=10.0.0.2,c=10.0.0.3 --name shop    # without DNS",
+      "  trefoil init --hosts a.example,b.example,c.example --nodes-per-machine 4",
+      "  trefoil init --hosts a=127.0.1.1,b=127.0.1.2,c=127.0.1.3             # a rehearsal",
       "  trefoil init --add d=10.0.0.4",
+      "  trefoil init --move c=10.0.0.33",
+      "  trefoil init --renew --shared-names store.example",
       "  trefoil init --renew"
     })
 public final class InitCommand extends ResultCommand {
 
-  private static final int TLS_PORT = 8443;
+  private static final int MAX_NODES_PER_MACHINE = 32;
 
   @ArgGroup(multiplicity = "1")
   private Task task;
@@ -51,11 +56,17 @@ public final class InitCommand extends ResultCommand {
         paramLabel = "HOST",
         description =
             "The machines of a new cluster: DNS names, IP addresses, or NAME=ADDRESS. The first"
-                + " three found it.")
+                + " three found it. Loopback addresses make a rehearsal on this machine.")
     List<String> hosts;
 
     @Option(names = "--add", split = ",", paramLabel = "HOST", description = "More machines.")
     List<String> added;
+
+    @Option(
+        names = "--move",
+        paramLabel = "NAME=ADDRESS",
+        description = "Give a machine, with all its nodes, a new address.")
+    String moved;
 
     @Option(names = "--renew", description = "Give all nodes new certificates.")
     boolean isRenewal;
@@ -82,29 +93,62 @@ public final class InitCommand extends ResultCommand {
       description = "For how long the certificates are valid. Default: ${DEFAULT-VALUE}.")
   private int days;
 
+  @Option(
+      names = "--nodes-per-machine",
+      paramLabel = "N",
+      defaultValue = "1",
+      description =
+          "Nodes on each machine of --hosts or --add. One node uses about three cores. A key's"
+              + " replicas go to different machines. Default: ${DEFAULT-VALUE}.")
+  private int nodesPerMachine;
+
+  @Option(
+      names = "--shared-names",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "With --hosts or --renew: more DNS names or IP addresses for all certificates, such as"
+              + " a load balancer's. Later certificates keep them.")
+  private List<String> sharedNames = new ArrayList<>();
+
   /// The variables that tell where the contexts are.
   Map<String, String> environment = System.getenv();
 
   @Override
   protected void run() {
-    OptionCheck.between("--days", days, 1, CertificateAuthority.DAYS);
-    var folder = new ClusterFolder(directory);
+    checkOptions();
+    var folder = new ClusterFolder(directory, days);
     try {
       if (task.hosts != null) {
-        create(folder, hostsOf(task.hosts));
+        create(folder, new ClusterLayout(List.of()).place(hostsOf(task.hosts), nodesPerMachine));
       } else if (task.added != null) {
-        List<ClusterHost> hosts = hostsOf(task.added);
-        folder.add(hosts, days);
-        report(folder, hosts, startOf(folder, hosts.getFirst()));
+        List<ClusterNode> nodes = folder.layout().place(hostsOf(task.added), nodesPerMachine);
+        folder.add(nodes);
+        report(folder, nodes, InitAdvice.start(folder, nodes));
+      } else if (task.moved != null) {
+        move(folder, ClusterHost.parse(task.moved));
       } else {
-        report(
-            folder,
-            folder.renew(days),
-            "Copy each node's %s over the old one. The node uses it two seconds later."
-                .formatted(ClusterFolder.CERTIFICATE));
+        report(folder, folder.renew(sharedNames), InitAdvice.RENEWED);
       }
     } catch (IOException error) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(directory, error));
+    }
+  }
+
+  private void checkOptions() {
+    OptionCheck.between("--days", days, 1, CertificateAuthority.DAYS);
+    OptionCheck.between("--nodes-per-machine", nodesPerMachine, 1, MAX_NODES_PER_MACHINE);
+    if (nodesPerMachine > 1 && task.hosts == null && task.added == null) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--nodes-per-machine needs --hosts or --add");
+    }
+    if (!sharedNames.isEmpty() && task.hosts == null && !task.isRenewal) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "--shared-names changes all certificates; use it with --hosts or --renew");
+    }
+    if (task.moved != null && !task.moved.contains("=")) {
+      throw new CommandFailedException(ExitCode.USAGE, "--move takes NAME=ADDRESS");
     }
   }
 
@@ -112,7 +156,7 @@ public final class InitCommand extends ResultCommand {
     return (texts.isEmpty() ? List.of("") : texts).stream().map(ClusterHost::parse).toList();
   }
 
-  private void create(ClusterFolder folder, List<ClusterHost> hosts) throws IOException {
+  private void create(ClusterFolder folder, List<ClusterNode> nodes) throws IOException {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,39}")) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--name is '" + name + "'; it has up to 40 letters, digits, - and _");
@@ -124,15 +168,15 @@ public final class InitCommand extends ResultCommand {
           "%s has a context '%s'; choose another --name, or delete its lines"
               .formatted(contexts, name));
     }
-    folder.create(name, hosts, days);
-    addContext(contexts, hosts);
-    if (hosts.size() < 3) {
+    folder.create(name, nodes, sharedNames);
+    addContext(contexts, nodes);
+    if (nodes.size() < ClusterLayout.REPLICAS) {
       console.message("with fewer than three nodes, the cluster survives no failure");
     }
     report(
         folder,
-        hosts,
-        startOf(folder, hosts.getFirst())
+        nodes,
+        InitAdvice.start(folder, nodes)
             + """
 
 
@@ -144,7 +188,7 @@ public final class InitCommand extends ResultCommand {
 
   /// The context is not made the default: a command that was meant for `trefoil local` would then
   /// go to this cluster.
-  private void addContext(Path file, List<ClusterHost> hosts) {
+  private void addContext(Path file, List<ClusterNode> nodes) {
     String folder = directory.toAbsolutePath().normalize().toString();
     String lines =
         """
@@ -155,9 +199,7 @@ public final class InitCommand extends ResultCommand {
         """
             .formatted(
                 name,
-                hosts.stream()
-                    .map(host -> "https://" + host.at(TLS_PORT))
-                    .collect(Collectors.joining(",")),
+                nodes.stream().map(ClusterNode::endpoint).collect(Collectors.joining(",")),
                 folder.replace("\\", "\\\\"),
                 ClusterFolder.AUTHORITY,
                 ClusterFolder.ADMIN);
@@ -174,32 +216,33 @@ public final class InitCommand extends ResultCommand {
     }
   }
 
-  private static String startOf(ClusterFolder folder, ClusterHost host) {
-    return """
-        Copy each folder to its machine, and run 'trefoil serve' in it. Or, with systemd and Trefoil
-        in /opt/trefoil:
-          scp -r %1$s root@%2$s:/var/lib/trefoil
-          ssh root@%3$s 'useradd --system trefoil
-            cp /var/lib/trefoil/trefoil.service /etc/systemd/system &&
-            systemctl enable --now trefoil'
-        Nodes need port 7400 (UDP and TCP) of each other, and clients port 8443."""
-        .formatted(folder.nodeFolder(host), host.at(1).replaceFirst(":1$", ""), host.address());
+  private void move(ClusterFolder folder, ClusterHost target) throws IOException {
+    var change = new AddressChange(folder.layout().moving(target), target.address());
+    boolean haveSeedsChanged = folder.move(change);
+    String key = folder.clusterName() + ".endpoint";
+    Path contexts = ClientProfile.location(environment);
+    try {
+      ClusterFolder.edit(contexts, text -> change.inEndpoints(text, key));
+    } catch (IOException error) {
+      console.message("the context was not changed: " + FileErrors.message(contexts, error));
+    }
+    report(folder, change.moved(), InitAdvice.move(change, haveSeedsChanged));
   }
 
-  private void report(ClusterFolder folder, List<ClusterHost> hosts, String advice)
+  private void report(ClusterFolder folder, List<ClusterNode> nodes, String advice)
       throws IOException {
     ObjectNode result = document();
-    ArrayNode nodes = result.putArray("nodes");
-    for (ClusterHost host : hosts) {
-      nodes
-          .addObject()
-          .put("name", host.name())
-          .put("address", host.address())
-          .put("folder", folder.nodeFolder(host).toString())
-          .put("expires", folder.endOf(host).toString());
+    ArrayNode rows = result.putArray("nodes");
+    for (ClusterNode node : nodes) {
+      rows.addObject()
+          .put("name", node.name())
+          .put("address", node.host().address())
+          .put("port", node.clientPort())
+          .put("folder", folder.nodeFolder(node).toString())
+          .put("expires", folder.endOf(node).toString());
     }
     List<String> table =
-        JsonTable.of(nodes, List.of("name", "address", "folder", "expires")).lines();
+        JsonTable.of(rows, List.of("name", "address", "port", "folder", "expires")).lines();
     printResult(result, String.join("\n", table) + "\n\n" + advice);
   }
 }

@@ -124,7 +124,8 @@ public final class ClientProfile {
     }
   }
 
-  private Set<String> contexts() {
+  /// The names of all contexts, sorted.
+  Set<String> contexts() {
     return lines.stringPropertyNames().stream()
         .filter(key -> !key.equals(CHOICE))
         .map(key -> key.substring(0, key.lastIndexOf('.')))

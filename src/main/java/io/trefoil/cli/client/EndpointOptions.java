@@ -94,6 +94,7 @@ public final class EndpointOptions {
 
   private ClientProfile profile;
   private List<String> fileHeaders;
+  private boolean hasGuessedEndpoint;
 
   /// The headers that are sent with each request: names and values, alternating.
   ///
@@ -149,9 +150,22 @@ public final class EndpointOptions {
   }
 
   private String onThisMachine() {
-    return ClusterFile.read(ClusterFile.defaultLink(System.getenv()))
-        .map(ClusterFile::endpoints)
-        .orElse(hasTls() ? DEFAULT_WITH_TLS : DEFAULT);
+    Optional<ClusterFile> local = ClusterFile.read(ClusterFile.defaultLink(System.getenv()));
+    hasGuessedEndpoint = local.isEmpty();
+    return local.map(ClusterFile::endpoints).orElse(hasTls() ? DEFAULT_WITH_TLS : DEFAULT);
+  }
+
+  /// Names the contexts, if the command has tried localhost for lack of an endpoint, and has got no
+  /// answer.
+  public Optional<String> adviceOn(CommandFailedException failure) {
+    boolean isUnanswered =
+        failure.exitCode() == ExitCode.NOT_DONE && failure.json().path("status").asInt() == 0;
+    if (!hasGuessedEndpoint || !isUnanswered || profile().contexts().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "no endpoint was given, so localhost was tried. For another cluster, add --context "
+            + String.join(" or --context ", profile().contexts()));
   }
 
   private Optional<Path> file(Path option, String name) {

@@ -54,6 +54,12 @@ class InitCommandTest {
     assertEquals(2, init(HOSTS));
     assertEquals(2, init("--add=d=10.0.0.4,A=10.0.0.5"));
     assertEquals(2, init("--add=d=10.0.0.1"));
+    assertEquals(2, init("--add=d", "--shared-names=store"));
+    assertEquals(2, init("--renew", "--shared-names=*.example"));
+    assertEquals(2, init("--renew", "--nodes-per-machine=2"));
+    for (String move : List.of("a", "d=10.0.0.4", "c=10.0.0.1", "a=127.0.0.1")) {
+      assertEquals(2, init("--move=" + move), move);
+    }
     assertEquals(before, files());
 
     Files.move(home.resolve("cluster"), home.resolve("moved"));
@@ -87,11 +93,77 @@ class InitCommandTest {
         NodeCertificate.read(text("nodes/a/node.pem")).end());
   }
 
+  @Test
+  void theNodesOfAMachineShareAZoneButNoPortOrUnit() throws IOException {
+    assertEquals(0, init(HOSTS, "--nodes-per-machine=2"), captured.err());
+
+    assertHas("nodes/a-1/config/application.properties", "zone=a\n", "port=7400", "port=8443");
+    assertHas("nodes/a-2/config/application.properties", "zone=a\n", "port=7401", "port=8444");
+    assertHas("cluster.properties", "seeds=10.0.0.1:7400,b.example:7400,[fd00::3]:7400\n");
+    assertHas("nodes/a-2/client.env", "NAME=a-2", "localhost:8444");
+    assertHas(
+        "nodes/a-2/trefoil-a-2.service",
+        "User=trefoil\n",
+        "StateDirectory=trefoil-a-2\n",
+        "WorkingDirectory=/var/lib/trefoil-a-2\n");
+    assertEquals(2, init("--add=a=10.0.0.9"));
+  }
+
+  @Test
+  void laterCertificatesKeepTheSharedNames() throws Exception {
+    init(HOSTS, "--shared-names=store.example");
+    init("--renew", "--shared-names=10.0.0.100");
+    init("--renew");
+    init("--add=d");
+    init("--move=c=10.0.0.3");
+
+    for (String node : List.of("a", "c", "d")) {
+      assertTrue(namesOf(node).containsAll(List.of("store.example", "10.0.0.100")), node);
+    }
+  }
+
+  @Test
+  void aMoveChangesOneAddressEverywhereAndNothingElse() throws Exception {
+    init("--hosts=a=10.0.0.1,b=110.0.0.1,c=10.0.0.11", "--nodes-per-machine=2");
+    String own = "nodes/a-2/config/application.properties";
+    Files.writeString(home.resolve("cluster/" + own), text(own) + "trefoil.memory=4G\n");
+    assertEquals(0, init("--move=a=fd00::1"), captured.err());
+
+    String seeds = "seeds=[fd00::1]:7400,110.0.0.1:7400,10.0.0.11:7400\n";
+    assertHas("cluster.properties", seeds);
+    assertHas(own, seeds, "advertise=fd00::1\n", "zone=a\n", "memory=4G");
+    assertHas("nodes/c-1/config/application.properties", seeds, "advertise=10.0.0.11\n");
+    assertHas("../trefoil/config", "= https://[fd00::1]:8443,https://[fd00::1]:8444,https://110.");
+    assertEquals(List.of("a", "fd00:0:0:0:0:0:0:1", "localhost", "127.0.0.1"), namesOf("a-2"));
+  }
+
+  @Test
+  void aNodeOfARehearsalListensOnlyAtItsOwnAddress() throws IOException {
+    init("--hosts=a=127.0.1.1,b=127.0.1.2,c=127.0.1.3");
+    assertEquals(0, init("--move=c=127.0.1.9"), captured.err());
+
+    assertHas(
+        "nodes/c/config/application.properties", "peer.host=127.0.1.9", "http.host=127.0.1.9");
+    assertHas("nodes/c/client.env", "https://127.0.1.9:8443");
+  }
+
   @ParameterizedTest
   @ValueSource(
-      strings = {"a,a", "a,../b", "a:7400", "a,,b", "10.0.0.300", "a=127.0.0.1", "a_b", "a=b=c"})
+      strings = {
+        "a,a",
+        "a,../b",
+        "a:7400",
+        "a,,b",
+        "10.0.0.300",
+        "a=127.0.0.1,b",
+        "a=0.0.0.0",
+        "a,b --nodes-per-machine=2",
+        "a --shared-names=store:443",
+        "a_b",
+        "a=b=c"
+      })
   void wrongHostsLeaveNothingBehind(String hosts) throws IOException {
-    assertEquals(2, init("--hosts=" + hosts), captured.err());
+    assertEquals(2, init(("--hosts=" + hosts).split(" ")), captured.err());
     try (Stream<Path> all = Files.list(home)) {
       assertEquals(List.of(), all.toList());
     }
@@ -103,6 +175,17 @@ class InitCommandTest {
     command.environment = Map.of("XDG_CONFIG_HOME", home.toString());
     Stream<String> first = Stream.of("init", "--dir=" + home.resolve("cluster"));
     return line.execute(Stream.concat(first, Stream.of(options)).toArray(String[]::new));
+  }
+
+  private void assertHas(String file, String... parts) throws IOException {
+    for (String part : parts) {
+      assertTrue(text(file).contains(part), part + " in " + text(file));
+    }
+  }
+
+  private List<String> namesOf(String node) throws Exception {
+    var own = NodeCertificate.read(text("nodes/" + node + "/node.pem")).chain().getFirst();
+    return own.getSubjectAlternativeNames().stream().map(name -> (String) name.get(1)).toList();
   }
 
   private String text(String file) throws IOException {

@@ -3,6 +3,7 @@ package io.trefoil.cli.access;
 import io.trefoil.runtime.access.NodeCertificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /// Certificates for `localhost`, each of an authority of its own.
 ///
@@ -18,7 +19,7 @@ public record TestCertificates(String authority, String certificate, String key)
   public static TestCertificates between(Instant begin, Instant end) {
     var own = CertificateAuthority.create("test", Instant.now());
     var authority = new CertificateAuthority(NodeCertificate.read(own.certificate() + own.key()));
-    var issued = authority.issue(new ClusterHost("node", "localhost"), begin, end);
+    var issued = authority.issue(new ClusterHost("node", "localhost"), List.of(), begin, end);
     return new TestCertificates(own.certificate(), issued.certificate(), issued.key());
   }
 }

@@ -1,0 +1,84 @@
+package io.trefoil.cli.access;
+
+import io.trefoil.core.model.Address;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.IntStream;
+
+/// One node and its place. Its zone is its machine, so that the replicas of a key are on different
+/// machines.
+///
+/// @param name the node's name, which is also that of its folder
+record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) {
+
+  private static final int PEER_PORT = 7400;
+  private static final int CLIENT_PORT = 8443;
+
+  /// The nodes of a machine `a`: `a` alone, or `a-1`, `a-2` and so on, with consecutive ports.
+  static List<ClusterNode> on(ClusterHost host, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            i -> {
+              String name = count == 1 ? host.name() : host.name() + "-" + (i + 1);
+              return new ClusterNode(name, host, PEER_PORT + i, CLIENT_PORT + i);
+            })
+        .toList();
+  }
+
+  /// Reads what [#settings] has written.
+  ///
+  /// @throws NumberFormatException if a port is not a number
+  static ClusterNode read(String name, Properties settings) {
+    var own = ClusterHost.parse(name + "=" + settings.getProperty("trefoil.peer.advertise", ""));
+    // An operator may have changed the zone to a rack, which is not the machine's name.
+    String stem = name.replaceFirst("-[0-9]+$", "");
+    String machine = stem.equals(settings.getProperty("trefoil.node.zone")) ? stem : name;
+    return new ClusterNode(
+        name,
+        new ClusterHost(machine, own.address()),
+        Integer.parseInt(settings.getProperty("trefoil.peer.port", "" + PEER_PORT)),
+        Integer.parseInt(settings.getProperty("quarkus.http.port", "" + CLIENT_PORT)));
+  }
+
+  /// The lines that only this node has. In a rehearsal it listens only at its own address, because
+  /// other nodes use the same ports.
+  String settings() {
+    String own =
+        """
+        trefoil.node.name=%s
+        trefoil.node.zone=%s
+        trefoil.peer.advertise=%s
+        trefoil.peer.port=%s
+        quarkus.http.port=%s
+        """
+            .formatted(name, host.name(), host.address(), peerPort, clientPort);
+    return host.isLoopback()
+        ? own + "trefoil.peer.host=%1$s\nquarkus.http.host=%1$s\n".formatted(host.address())
+        : own;
+  }
+
+  /// The same node at another address.
+  ClusterNode movedTo(String address) {
+    return new ClusterNode(name, new ClusterHost(host.name(), address), peerPort, clientPort);
+  }
+
+  /// Where other nodes reach it.
+  String peerAddress() {
+    return new Address(host.address(), peerPort).toString();
+  }
+
+  /// Where clients reach it.
+  String endpoint() {
+    return "https://" + new Address(host.address(), clientPort);
+  }
+
+  /// Where commands on its own machine reach it.
+  String localEndpoint() {
+    return host.isLoopback() ? endpoint() : "https://localhost:" + clientPort;
+  }
+
+  /// The name of its systemd unit, and of its folder in `/var/lib`.
+  String service() {
+    return name.equals(host.name()) ? "trefoil" : "trefoil-" + name;
+  }
+}

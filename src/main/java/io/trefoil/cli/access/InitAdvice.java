@@ -1,0 +1,63 @@
+package io.trefoil.cli.access;
+
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/// What `trefoil init` tells the operator to do next.
+final class InitAdvice {
+
+  static final String RENEWED =
+      "Copy each node's node.pem over the old one. The node uses it two seconds later.";
+
+  private InitAdvice() {}
+
+  /// How to start new nodes.
+  static String start(ClusterFolder folder, List<ClusterNode> nodes) {
+    ClusterNode first = nodes.getFirst();
+    if (first.host().isLoopback()) {
+      return "This is a rehearsal: only this machine reaches the nodes. Start each in a terminal:"
+          + nodes.stream()
+              .map(node -> "\n  (cd %s && trefoil serve)".formatted(folder.nodeFolder(node)))
+              .collect(Collectors.joining());
+    }
+    return """
+        Copy each folder to its machine, and run 'trefoil serve' in it. Or, with systemd and Trefoil
+        in /opt/trefoil:
+          scp -r %1$s root@%2$s:/var/lib/%4$s
+          ssh root@%3$s 'useradd --system trefoil
+            cp /var/lib/%4$s/%4$s.service /etc/systemd/system &&
+            systemctl enable --now %4$s'
+        Nodes need %5$s (UDP and TCP) of each other, and clients %6$s."""
+        .formatted(
+            folder.nodeFolder(first),
+            first.peerAddress().replaceFirst(":[0-9]+$", ""),
+            first.host().address(),
+            first.service(),
+            ports(nodes, ClusterNode::peerPort),
+            ports(nodes, ClusterNode::clientPort));
+  }
+
+  private static String ports(List<ClusterNode> nodes, ToIntFunction<ClusterNode> port) {
+    int first = port.applyAsInt(nodes.getFirst());
+    int last = port.applyAsInt(nodes.getLast());
+    return first == last ? "port " + first : "ports " + first + " to " + last;
+  }
+
+  /// How to finish a move.
+  static String move(AddressChange change, boolean haveSeedsChanged) {
+    if (change.nodes().getFirst().host().isLoopback()) {
+      return "Restart each node above.";
+    }
+    String own =
+        """
+        Stop each node above, and copy its node.pem and config/application.properties over the old
+        ones. Then start it at the new address, with its data.""";
+    String others =
+        """
+
+        The seeds have changed: also copy every other node's config/application.properties. Those
+        nodes need no restart now.""";
+    return haveSeedsChanged ? own + others : own;
+  }
+}
