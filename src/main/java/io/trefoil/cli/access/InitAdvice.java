@@ -1,5 +1,6 @@
 package io.trefoil.cli.access;
 
+import io.trefoil.runtime.settings.ProgramName;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ final class InitAdvice {
       return "This is a rehearsal: only this machine reaches the nodes. Start each in a terminal:"
           + nodes.stream()
               .map(node -> "\n  (cd %s && trefoil serve)".formatted(folder.nodeFolder(node)))
+              .map(ProgramName::afterCd)
               .collect(Collectors.joining());
     }
     return """

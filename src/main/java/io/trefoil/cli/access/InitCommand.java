@@ -10,6 +10,7 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.runtime.settings.ProgramName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,12 +178,13 @@ public final class InitCommand extends ResultCommand {
         folder,
         nodes,
         InitAdvice.start(folder, nodes)
-            + """
+            + ProgramName.in(
+                    """
 
 
             Then, on this machine:
               trefoil await-stable --context %1$s
-              trefoil put greeting hello --context %1$s"""
+              trefoil put greeting hello --context %1$s""")
                 .formatted(name));
   }
 

@@ -17,7 +17,17 @@ public final class ProgramName {
 
   /// The same text, with the commands in it as the user must type them.
   public static String in(String text) {
-    return in(text, Objects.requireNonNullElse(System.getenv(VARIABLE), "trefoil"));
+    return in(text, name());
+  }
+
+  /// Like [#in], for commands that follow a `cd`.
+  public static String afterCd(String text) {
+    String name = name();
+    return in(text, name.indexOf('/') > 0 ? "\"$OLDPWD\"/" + name : name);
+  }
+
+  private static String name() {
+    return Objects.requireNonNullElse(System.getenv(VARIABLE), "trefoil");
   }
 
   static String in(String text, String name) {
