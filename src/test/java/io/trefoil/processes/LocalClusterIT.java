@@ -77,6 +77,7 @@ class LocalClusterIT {
       }
     }
     assertFalse(killed.isAlive());
+    cluster.noteNewProcess(3);
   }
 
   @Test

@@ -129,6 +129,18 @@ public final class RunningCluster implements AutoCloseable {
         node, _ -> ProcessHandle.of(node(node).path("pid").asLong()).orElseThrow());
   }
 
+  /// Finds the new process of the one node that `trefoil local start` has started again.
+  public void noteNewProcess(int node) {
+    List<String> first = told.findValuesAsText("pid");
+    current.put(
+        node,
+        local()
+            .children()
+            .filter(child -> !first.contains(Long.toString(child.pid())))
+            .findFirst()
+            .orElseThrow());
+  }
+
   /// The number of the node with a name, from 1.
   public int number(String name) {
     return IntStream.rangeClosed(1, told.path("nodes").size())
