@@ -56,6 +56,9 @@ class Clients:
     def connect(self, timeout=5):
         return http.client.HTTPConnection("127.0.0.1", self.cluster.port + random.randrange(3), timeout=timeout)
 
+    def connect_redis(self, node):
+        return socket.create_connection(("127.0.0.1", self.cluster.resp_port + node), 10)
+
     def ask(self, method, key, body=None, **headers):
         """The status and the text of the answer. It is repeated at other nodes until its outcome is known."""
         headers = {name.replace("_", "-"): value for name, value in headers.items()}
@@ -66,7 +69,7 @@ class Clients:
             if not getattr(self.own, "connection", None) or random.random() < 0.01:
                 self.own.connection = self.connect()
             try:
-                self.own.connection.request(method, f"/v1/kv/{key}", body, headers)
+                self.own.connection.request(method, f"/v1/kv{key}" if key.startswith(":") else f"/v1/kv/{key}", body, headers)
                 answer = self.own.connection.getresponse()
                 text = answer.read().decode()
                 if answer.status < 500 and answer.status != 429:
@@ -108,7 +111,7 @@ class Clients:
     def redis(self, _):
         """Redis has no safe retries: a command without a reply may count or not."""
         try:
-            with socket.create_connection(("127.0.0.1", self.cluster.resp_port + random.randrange(3)), 10) as link:
+            with self.connect_redis(random.randrange(3)) as link:
                 self.unsure += 1
                 link.sendall(b"HINCRBY hash field 1\r\n")
                 reply = link.makefile("rb").readline()

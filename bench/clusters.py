@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import secrets
 import shutil
 import signal
 import socket
@@ -23,6 +24,11 @@ def program(name):
     return shutil.which(name)
 
 
+def java():
+    """The path of the Java that the build uses."""
+    return subprocess.check_output(["bash", "-c", '. .mvn/jdk.sh; echo -n "$JAVA_HOME/bin/java"'], cwd=TOP, text=True)
+
+
 def get(port, path):
     """The JSON at this path, or an empty object if there is no good answer."""
     try:
@@ -30,6 +36,10 @@ def get(port, path):
             return json.load(answer)
     except OSError:
         return {}
+
+
+def disk_mib(folder):
+    return int(subprocess.run(["du", "-sm", folder], capture_output=True, text=True).stdout.split()[0])
 
 
 class Cluster:
@@ -50,6 +60,9 @@ class Cluster:
     def __exit__(self, *_):
         self.stop()
         shutil.rmtree(self.folder)
+
+    def endpoints(self):
+        return ",".join(f"http://127.0.0.1:{self.port + n}" for n in range(self.size))
 
     def launch(self):
         """Starts the nodes that do not run."""
@@ -124,8 +137,7 @@ class Trefoil(Cluster):
     def launcher(self, java_options=()):
         if self.path.suffix != ".jar":
             return [self.path / "trefoil" if self.path.is_dir() else self.path, *java_options]
-        jdk = subprocess.check_output(["bash", "-c", '. .mvn/jdk.sh; echo -n "$JAVA_HOME"'], cwd=TOP, text=True)
-        return [f"{jdk}/bin/java", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
+        return [java(), "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 f"-XX:Flags={self.path.parent}/java.flags", f"-XX:AOTCache={self.path.parent}/app.aot",
                 "-Xlog:aot=off,cds=off", *java_options, "-jar", self.path]
 
@@ -157,14 +169,22 @@ class Trefoil(Cluster):
         """Starts a stable cluster with the keys of a Load. They are written in batches, which is faster."""
         self.start()
         self.await_stable()
-        path = self.folder / "keys.tsv"
-        with open(path, "w") as file:
-            file.writelines(f"key:{number:012}\t{os.urandom(50).hex()}\n" for number in range(keys))
-        endpoints = ",".join(f"127.0.0.1:{self.port + n}" for n in self.nodes)
-        subprocess.run([*self.launcher(), "load", "--endpoints", endpoints, "--clients", "2", "--repeat-unknown", path],
-                       stdout=subprocess.DEVNULL, check=True)
-        path.unlink()
+        self.load(range(keys), value_bytes=100)
         self.await_stable()
+
+    def run(self, command, *arguments):
+        """Runs the command line against this cluster, and returns the seconds that it took."""
+        began = time.monotonic()
+        subprocess.run([*self.launcher(), command, "--endpoints", self.endpoints(), *arguments],
+                       stdout=subprocess.DEVNULL, check=True)
+        return time.monotonic() - began
+
+    def load(self, numbers, value_bytes):
+        """Gives the keys with these numbers random values, and returns the seconds that 'trefoil load' took."""
+        with tempfile.NamedTemporaryFile("w", dir=self.folder, suffix=".tsv") as file:
+            file.writelines(f"key:{number:012}\t{secrets.token_urlsafe(value_bytes)[:value_bytes]}\n" for number in numbers)
+            file.flush()
+            return self.run("load", "--repeat-unknown", file.name)
 
 
 class Etcd(Cluster):

@@ -19,7 +19,7 @@ LINES = (
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
     {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",
      "quota_share": "{:.0%} of the quota"},
-    {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB"},
+    {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB", "disk_mib": "{:,} MiB on disk"},
     {"bystander_failed": "bystander failed {}", "bystander_writes": "wrote {}", "bystander_ms": "slowest {:,.0f} ms"},
     {"liveness_failed": "liveness failed {}", "liveness_ms": "slowest {:,.0f} ms"},
     {"leases_lost": "leases lost {}", "suspected": "suspected {}", "dead": "dead {}"},

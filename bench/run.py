@@ -18,10 +18,13 @@ from overload import CASES, overload
 from recovery import heal, restart
 from report import RESULTS, phrases
 from resp import redis
+from sizing import sizing
 from speed import CELLS, growth, speed
+from workloads import ycsb
 
-PARTS = {part.__name__: part for part in (speed, redis, growth, heal, restart, overload)}
-PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6}}
+PARTS = {part.__name__: part for part in (speed, ycsb, sizing, redis, growth, heal, restart, overload)}
+PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
+                 "sizing": {"keys": 10_000_000}, "ycsb": {"rounds": 3, "seconds": 20}}
 
 
 def build(text):
@@ -55,12 +58,12 @@ def parse():
     add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
         help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
-    add("--keys", type=positive, default=100_000, help="the number of keys; overload: 10,000")
-    add("--rounds", type=positive, default=20, help="trials of each store for each row; heal, restart: 6")
-    add("--seconds", type=positive, default=1, help="the length of a trial; overload: 10")
+    add("--keys", type=positive, default=100_000, help="the number of keys; overload: 10,000; sizing: 10,000,000")
+    add("--rounds", type=positive, default=20, help="trials of each store for each row; heal, restart: 6; ycsb: 3")
+    add("--seconds", type=positive, default=1, help="the length of a trial; overload: 10; ycsb: 20")
     add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
-    add("--no-etcd", action="store_true", help="speed: ratios are to the first build")
+    add("--no-etcd", action="store_true", help="speed, ycsb: ratios are to the first build")
     add("--connections", type=positive, default=10_000, help="redis: the number of idle connections")
     add("--cases", nargs="+", choices=CASES, default=CASES, metavar="CASE", help="overload: only these cases")
     add("--quotas", nargs="+", type=cores, default=[0.25, 0.1], metavar="CORES", help="overload: of each node")
@@ -89,7 +92,8 @@ def conditions(options):
         trials = f"one trial of {options.seconds} s after a lead-in of {options.lead_in} s"
     facts = [f"{options.keys:,} keys", trials,
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
-    if other := {"speed": None if options.no_etcd else "etcd", "redis": "valkey-server"}.get(options.part):
+    etcd = None if options.no_etcd else "etcd"
+    if other := {"speed": etcd, "ycsb": etcd, "redis": "valkey-server"}.get(options.part):
         name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()
         facts.insert(0, f"{name} {version.removeprefix('v=')}")
     return ", ".join(facts + [f"{name} with `{shlex.join(more)}`" for name, (_, *more) in options.builds if more])

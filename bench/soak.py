@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
-"""Uses three nodes for an hour, with expiry, a watch, locks and both protocols, and kills one every few minutes."""
+"""Uses three nodes for an hour, and kills one every few minutes. The clients use transactions, expiry, a watch, locks,
+pub/sub and both protocols."""
 
 import argparse
 import itertools
+import json
+import random
 import signal
 import subprocess
 import sys
@@ -11,36 +14,72 @@ import urllib.request
 from pathlib import Path
 
 from checked import Clients
-from clusters import Trefoil
+from clusters import Trefoil, disk_mib
 
 # Notes the fencing token. Only one process can have the file's lock, which ends with it.
 HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_FENCING_TOKEN >&9; sleep 10'
+ACCOUNTS = [f"accounts/{n}" for n in range(10)]
 
 
-class ClientsWithLocks(Clients):
-    JOBS = (*Clients.JOBS, "lock", "lock")
+class SoakClients(Clients):
+    JOBS = (*Clients.JOBS, "lock", "lock", "transfer", "transfer", "audit", "pubsub")
+
+    def transact(self, operations):
+        """The numbers in the keys of a transaction."""
+        status, text = self.ask("POST", ":transaction", json.dumps({"operations": operations}),
+                                Content_Type="application/json")
+        if status != 200:
+            raise ValueError(f"a transaction gets {status}: {text}")
+        return [int(outcome.get("value", 0)) for outcome in json.loads(text)["outcomes"]]
+
+    def transfer(self, n):
+        """The third key counts this client's transfers, which shows one that is lost or done twice."""
+        keys = [*random.sample(ACCOUNTS, 2), f"transfers/{n}"]
+        *_, count = self.transact([{"method": "POST", "key": key, "add": add} for key, add in zip(keys, (-7, 7, 1))])
+        self.own.transfers = getattr(self.own, "transfers", 0) + 1
+        self.expect(count == self.own.transfers, f"transfer {self.own.transfers} counts as {count}")
+
+    def audit(self, _):
+        balances = self.transact([{"method": "GET", "key": key} for key in ACCOUNTS])
+        self.expect(sum(balances) == 0, f"the balances {balances} do not add up to 0")
+
+    def pubsub(self, _):
+        """Subscribes at the node that is never killed. A message that PUBLISH has counted must arrive there."""
+        channel = b"news%d" % next(self.numbers)
+        with self.connect_redis(0) as subscriber, subscriber.makefile("rb") as pushed:
+            subscriber.sendall(b"SUBSCRIBE %s\r\n" % channel)
+            if b":1\r\n" not in pushed:
+                raise ConnectionError("SUBSCRIBE has no reply")
+            try:
+                with self.connect_redis(random.randrange(3)) as publisher:
+                    publisher.sendall(b"PUBLISH %s hello\r\n" % channel)
+                    is_counted = publisher.makefile("rb").readline() == b":1\r\n"
+            except OSError:
+                return
+            self.counts["messages" if is_counted else "messages not delivered"] += 1
+            self.expect(not is_counted or b"hello\r\n" in pushed, f"the message on {channel} is lost")
 
     def lock(self, _):
-        endpoints = ",".join(f"127.0.0.1:{self.cluster.port + n}" for n in range(3))
+        endpoints = self.cluster.endpoints()
         ended = subprocess.run([*self.cluster.launcher(), "lock", "soak", "-e", endpoints, "--wait", "120", "--",
                                 "sh", "-c", HOLD, self.cluster.folder], capture_output=True, text=True)
         self.expect(ended.returncode == 0, f"lock ends with {ended.returncode}: {ended.stderr}")
 
     def check_all(self):
         super().check_all()
+        self.expect(self.counts["messages"], "no message was delivered")
         tokens = list(map(int, (self.cluster.folder / "tokens").read_text().split()))
         self.expect(tokens == sorted(set(tokens)), "fencing tokens do not rise")
 
 
 def levels(cluster):
     """Of the node that is never killed."""
-    disk = subprocess.run(["du", "-sm", cluster.folder / "n0"], capture_output=True, text=True).stdout.split()[0]
     with urllib.request.urlopen(f"http://127.0.0.1:{cluster.port}/q/metrics") as answer:
         lines = answer.read().decode().splitlines()
     heap, store = (sum(float(line.split()[-1]) for line in lines if line.startswith(name)) / 2**20
                    for name in ('jvm_memory_committed_bytes{area="heap"', "trefoil_storage_memory_bytes"))
     return (f"{cluster.mib(0, 'VmRSS'):.0f} MiB resident (heap {heap:.0f}, store {store:.0f}, "
-            f"files {cluster.mib(0, 'RssFile'):.0f}), {disk} MiB on disk, "
+            f"files {cluster.mib(0, 'RssFile'):.0f}), {disk_mib(cluster.folder / 'n0')} MiB on disk, "
             f"{len(list(cluster.proc(0, 'fd').iterdir()))} descriptors")
 
 
@@ -56,7 +95,7 @@ def main():
     with Trefoil("soak", options.port, [options.build.resolve()], resp=True) as cluster:
         cluster.start()
         began = time.monotonic()
-        with ClientsWithLocks(cluster, options.pause) as clients:
+        with SoakClients(cluster, options.pause) as clients:
             for victim in itertools.cycle((1, 2)):
                 time.sleep(max(0, min(options.kill_every * 60, began + options.minutes * 60 - time.monotonic())))
                 minutes = (time.monotonic() - began) / 60
