@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the table and the chart of docs/reference/benchmarks.md from the results of run.py."""
+"""Writes the tables and the chart of docs/reference/benchmarks.md from the results of run.py."""
 
 import argparse
 import json
@@ -12,7 +12,7 @@ PAGE = TOP / "docs/reference/benchmarks.md"
 HEADING, NEXT_HEADING = "\n## Results\n", "\n## "
 OTHERS = ("etcd", "Valkey")
 
-# The lines of a cell. Each has those of its figures that were measured.
+# How run.py prints a result. Each line has those of its figures that were measured.
 LINES = (
     {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
      "whole_rate": "{:,.1f} whole batches/s"},
@@ -42,19 +42,40 @@ def builds(rows):
     return list(dict.fromkeys(store for row in rows for store in row if store not in OTHERS))
 
 
-def table(results):
-    def cell(figures):
-        first, *rest = phrases(figures)
-        return "<br>".join([f"**{first}**", *rest])
+def markdown(heads, lines):
+    return "\n".join("| " + " | ".join(line) + " |" for line in [heads, ["---"] * len(heads), *lines])
 
-    names = builds(row for part in results.values() for row in part["rows"].values())
-    lines = [["", *names, " or ".join(OTHERS)], ["---"] * (len(names) + 2)]
-    for title, part in results.items():
-        lines.append([f"**[{title}](#{title})**"] + [""] * (len(names) + 1))
-        for label, row in part["rows"].items():
-            lines.append([label, *(cell(row[name]) if name in row else "" for name in names),
-                          "".join(cell(row[name]) for name in OTHERS if name in row)])
-    return "\n".join("| " + " | ".join(line) + " |" for line in lines)
+
+def overview(rows):
+    """One figure for each row and store: the first of LINES that was measured."""
+    def cell(figures):
+        return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
+
+    stores = builds(rows.values()) + [other for other in OTHERS if any(other in row for row in rows.values())]
+    return markdown(["", *stores], [[label, *(cell(row.get(store, {})) for store in stores)] for label, row in rows.items()])
+
+
+def details(rows):
+    """All figures, with a line for each row and store."""
+    def cell(value):
+        if isinstance(value, dict):
+            return "; ".join(f"{count:,} × {cause}" for cause, count in value.items())
+        return "" if value is None else f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
+
+    trials = [(label, store, figures) for label, row in rows.items() for store, figures in row.items()]
+    names = list(dict.fromkeys(name for *_, figures in trials for name in figures))
+    return markdown(["", "store", *(name.replace("_us", " µs").replace("_mib", " MiB").replace("_", " ") for name in names)],
+                    [[label, store, *(cell(figures.get(name)) for name in names)] for label, store, figures in trials])
+
+
+def section(title, part):
+    rows = part["rows"]
+    failed = [f"{figures['failed']:,} in *{label}* ({store})"
+              for label, row in rows.items() for store, figures in row.items() if figures.get("failed")]
+    # Under overload, refusals are the intended result.
+    return [f"### Results: {title}", f"{part['conditions']}. [What the rows mean](#{title}).", overview(rows),
+            *([f"Failed requests: {', '.join(failed)}."] if failed and title != "overload" else []),
+            "<details><summary>All figures</summary>", details(rows), "</details>"]
 
 
 def draw(rows, path):
@@ -94,7 +115,7 @@ def main():
         if not options.keep_chart:
             draw(rows, PAGE.with_suffix(".svg"))
         blocks.append("![Throughput as a multiple of etcd's; the table has the figures](benchmarks.svg)")
-    blocks += [table(results), "\n".join(f"- {title}: {part['conditions']}." for title, part in results.items())]
+    blocks += [block for title, part in results.items() for block in section(title, part)]
     before, rest = PAGE.read_text().split(HEADING)
     PAGE.write_text(before + HEADING + "\n" + "\n\n".join(blocks) + "\n" + rest[rest.index(NEXT_HEADING):])
 
