@@ -17,27 +17,26 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.OutcomeProblems;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /// Reads a listing part by part, so that a long listing is never in memory as a whole.
 ///
-/// The node lists only keys. If values are wanted, the cursor reads them afterwards with ordinary
-/// reads, as many at a time as [ReadMemory] allows. Each part counts as one operation against the
-/// caller's rate, and so does each value after the first. Results fail with a [ProblemException].
+/// If values are wanted, the small ones come with their keys. The cursor reads the others
+/// afterwards, as many at a time as [ReadMemory] allows. Each part counts as one operation against
+/// the caller's rate, and so does each value after the first. Results fail with a
+/// [ProblemException].
 public final class KeyCursor implements AutoCloseable {
 
   /// How many keys are listed at a time, if their values are not wanted.
   private static final int KEYS = 2_000;
 
-  /// How many keys are listed at a time if their values are wanted. It is lower, because an answer
-  /// has room for only a few large values.
-  private static final int KEYS_WITH_VALUES = 250;
+  /// How many keys are listed at a time with their values, or without a reservation of memory.
+  private static final int SHORT_PAGE = KeyScope.WithPrefix.MAX_KEYS_WITH_VALUES;
 
   /// If a listing returns no keys, as when they have expired, the next one multiplies the number of
   /// keys that it asks for by this factor.
@@ -54,7 +53,7 @@ public final class KeyCursor implements AutoCloseable {
   private final Budget.Hold place;
 
   /// Keys that are listed, but not in the answer yet.
-  private final Queue<ListedKey> listed = new ArrayDeque<>();
+  private final List<ListedKey> listed = new ArrayList<>();
 
   private Optional<Key> behindListed;
   private Optional<Key> after;
@@ -174,10 +173,14 @@ public final class KeyCursor implements AutoCloseable {
         .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
   }
 
-  /// Waits for the rate first, so that a client that is too fast holds no memory meanwhile.
+  /// Waits for the rate first, so that a client that is too fast holds no memory meanwhile. No
+  /// values are kept between two parts, because no memory is reserved for them then.
   private Uni<Void> admitted(Function<ReadMemory.Share, Uni<Void>> work) {
     valuesRead = 0;
-    return service.rates.await(caller.client(), 1, _ -> service.withMemory(caller, work));
+    return service
+        .rates
+        .await(caller.client(), 1, _ -> service.withMemory(caller, work))
+        .invoke(() -> listed.replaceAll(ListedKey::withoutContent));
   }
 
   private Uni<Void> fill(ReadMemory.Share share, ToIntFunction<Entry> sink) {
@@ -199,13 +202,18 @@ public final class KeyCursor implements AutoCloseable {
       return share.await().chain(() -> next(share, sink));
     }
     Uni<?> keys =
-        listed.isEmpty()
-            ? page(query.values() || mayBeSmall ? KEYS_WITH_VALUES : KEYS).invoke(listed::addAll)
-            : Uni.createFrom().voidItem();
+        listed.isEmpty() ? page(pageSize()).invoke(listed::addAll) : Uni.createFrom().voidItem();
     return keys.call(
             () -> listed.size() > ReadMemory.FEW ? share.await() : Uni.createFrom().voidItem())
-        .chain(() -> query.values() ? read(share, sink) : addListed(share, sink))
+        .chain(() -> query.values() ? addValues(share, sink) : addListed(share, sink))
         .invoke(() -> mayBeSmall &= !listed.isEmpty());
+  }
+
+  private int pageSize() {
+    if (query.values() && mayBeSmall) {
+      return ReadMemory.FEW + 1;
+    }
+    return query.values() || mayBeSmall ? SHORT_PAGE : KEYS;
   }
 
   private Uni<Void> addListed(ReadMemory.Share share, ToIntFunction<Entry> sink) {
@@ -224,7 +232,11 @@ public final class KeyCursor implements AutoCloseable {
     int wanted = Math.min(left, most);
     int asked = Math.min(most, Math.max(wasCutShort ? SMALL_FOLDER * wanted : wanted, least));
     boolean skips = !level.delimiter().isEmpty() && !wasCutShort;
-    return list(new KeyScope.WithPrefix(level, skips), behindListed, asked, query.timeoutMillis())
+    return list(
+            new KeyScope.WithPrefix(level, skips, query.values()),
+            behindListed,
+            asked,
+            query.timeoutMillis())
         .flatMap(
             view -> {
               ListedPage page = level.fold(new ListedPage(view.keys(), view.next()), wanted);
@@ -283,16 +295,47 @@ public final class KeyCursor implements AutoCloseable {
                     value));
   }
 
-  /// Reads the values of as many listed keys as there is memory for. A key that was deleted
-  /// meanwhile is left out.
-  private Uni<Void> read(ReadMemory.Share share, ToIntFunction<Entry> sink) {
+  /// Adds as many listed keys with their values as there is memory for. The small values of a page
+  /// take no more memory than one read.
+  private Uni<Void> addValues(ReadMemory.Share share, ToIntFunction<Entry> sink) {
     int wanted = Math.min(listed.size(), service.rates.burst() - valuesRead);
-    int most = wanted == 0 ? 0 : share.reserve(wanted);
+    List<ListedKey> small =
+        listed.stream().limit(wanted).takeWhile(key -> key.value().isPresent()).toList();
+    int most = wanted == 0 ? 0 : share.reserve(small.isEmpty() ? wanted : 1);
     if (most == 0 && !listed.isEmpty()) {
       return Uni.createFrom().voidItem();
     }
+    if (small.isEmpty()) {
+      return read(most, share, sink);
+    }
+    if (!share.fits(small.stream().mapToLong(key -> key.summary().orElseThrow().size()).sum())) {
+      return share.await().chain(() -> addValues(share, sink));
+    }
+    small.forEach(key -> share.add(sink.applyAsInt(entry(key, key.value()))));
+    countAgainstRate(small.size());
+    removeListed(small.size());
+    return Uni.createFrom().voidItem();
+  }
+
+  private void countAgainstRate(int values) {
     service.rates.count(
-        caller.client(), valuesRead == 0 && most > 0 ? most - 1 : most, System.nanoTime());
+        caller.client(), valuesRead == 0 && values > 0 ? values - 1 : values, System.nanoTime());
+  }
+
+  /// Moves the cursor past the first listed keys, whose values are now in the answer.
+  private void removeListed(int keys) {
+    valuesRead += keys;
+    advance(
+        keys,
+        keys == listed.size()
+            ? behindListed
+            : Optional.of(level.endOf(listed.get(keys - 1).key())));
+    listed.subList(0, keys).clear();
+  }
+
+  /// Reads the values of the first listed keys. A key that was deleted meanwhile is left out.
+  private Uni<Void> read(int most, ReadMemory.Share share, ToIntFunction<Entry> sink) {
+    countAgainstRate(most);
     List<Key> keys = listed.stream().limit(most).map(ListedKey::key).toList();
     List<Request> reads =
         keys.stream()
@@ -305,13 +348,9 @@ public final class KeyCursor implements AutoCloseable {
         .chain(
             outcomes -> {
               if (!share.fits(outcomes.stream().mapToLong(Outcome::foundBytes).sum())) {
-                return share.await().chain(() -> read(share, sink));
+                return share.await().chain(() -> addValues(share, sink));
               }
-              valuesRead += most;
-              keys.forEach(_ -> listed.remove());
-              advance(
-                  keys.size(),
-                  listed.isEmpty() ? behindListed : Optional.of(level.endOf(keys.getLast())));
+              removeListed(most);
               Iterator<Outcome> read = outcomes.iterator();
               for (Key key : keys) {
                 folder(key)

@@ -9,10 +9,13 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.SnapshotId;
+import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
@@ -249,13 +252,13 @@ public class FakeFacade extends NodeFacade {
         commands.add("keys of " + partition + after.map(key -> " after " + key.text()).orElse(""));
         yield Uni.createFrom().item(keys);
       }
-      case KeyScope.WithPrefix(var level, _) -> {
+      case KeyScope.WithPrefix some -> {
         Outcome scripted = script.poll();
         yield Uni.createFrom()
             .item(
                 scripted instanceof Outcome.NotDone(var reason)
                     ? KeysView.failed(1, reason)
-                    : listed(level.prefix(), after, most, isPartial));
+                    : listed(some, after, most, isPartial));
       }
     };
   }
@@ -291,14 +294,21 @@ public class FakeFacade extends NodeFacade {
   }
 
   /// A partial listing lacks what the shown page lacks.
-  private KeysView listed(String prefix, Optional<Key> after, int most, boolean isPartial) {
+  private static ListedKey listed(KeyScope scope, Key key, Record record) {
+    var stored = new StoredRegister(key, Register.accepting(record.version().ballot(), record));
+    HeldKey held = HeldKey.summarizing(scope.summarize(stored));
+    return new ListedKey(key, Optional.of(held.version()), held.expiresAtMillis(), held.summary());
+  }
+
+  private KeysView listed(
+      KeyScope.WithPrefix scope, Optional<Key> after, int most, boolean isPartial) {
     List<ListedKey> all =
         new TreeMap<>(records)
             .entrySet().stream()
                 .filter(entry -> entry.getValue().value().isPresent())
-                .filter(entry -> entry.getKey().text().startsWith(prefix))
+                .filter(entry -> entry.getKey().text().startsWith(scope.level().prefix()))
                 .filter(entry -> after.filter(k -> entry.getKey().compareTo(k) <= 0).isEmpty())
-                .map(entry -> ListedKey.of(entry.getKey(), entry.getValue()))
+                .map(entry -> listed(scope, entry.getKey(), entry.getValue()))
                 .toList();
     List<ListedKey> page = all.subList(0, Math.min(most, all.size()));
     Optional<Key> next =

@@ -96,7 +96,8 @@ public final class RandomMessages {
           case Message.OfStabilization(Page _) ->
               new Message.OfListing(
                   listKeys(
-                      new KeyScope.WithPrefix(new Level(values.key().text(), "/", range()), true)));
+                      new KeyScope.WithPrefix(
+                          new Level(values.key().text(), "/", range()), true, true)));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
           case Message.OfListing(HeldKeys _) ->
@@ -292,7 +293,8 @@ public final class RandomMessages {
   }
 
   private HeldKey heldKey() {
-    return HeldKey.summarizing(register().withoutContent());
+    return HeldKey.summarizing(
+        new KeyScope.WithPrefix(new Level("", ""), false, true).summarize(register()));
   }
 
   private List<StoredRegister> stored() {

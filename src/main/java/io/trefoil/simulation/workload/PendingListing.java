@@ -3,6 +3,7 @@ package io.trefoil.simulation.workload;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
@@ -77,7 +78,7 @@ final class PendingListing {
 
   /// The request for its node. Every second one asks for what is available.
   ListRequest request(long timeoutMillis) {
-    var scope = new KeyScope.WithPrefix(level(), range.most() % 3 == 0);
+    var scope = new KeyScope.WithPrefix(level(), range.most() % 3 == 0, client % 2 == 0);
     return new ListRequest(scope, range.after(), range.most(), timeoutMillis, isPartial());
   }
 
@@ -116,12 +117,18 @@ final class PendingListing {
               && !isFolded
               && !isLeftOut
               && (shown == null || shown.version().isPresent())) {
-            complete(
-                call,
-                Optional.ofNullable(shown).flatMap(ListedKey::version).map(Record::tombstone));
+            complete(call, Optional.ofNullable(shown).map(PendingListing::recordOf));
           }
         });
     return keys.stream().filter(each -> each.version().isEmpty()).map(ListedKey::key).toList();
+  }
+
+  /// If the value did not come along, the history checks only the version.
+  private static Record recordOf(ListedKey listed) {
+    Version version = listed.version().orElseThrow();
+    return listed.value().isPresent()
+        ? new Record(version, listed.value(), listed.expiresAtMillis())
+        : Record.tombstone(version);
   }
 
   /// A key was read because its voters hold different records.

@@ -140,12 +140,16 @@ final class RegisterReader implements IndexScan.Source {
               new RegisterScan(database.db(), this::decode, frozen, views.get(frozen.part())),
               registers -> ScanPage.take(registers, frozen.most(), maxBytes));
       case Selection.OfKeys(int partition, List<Key> keys) -> load(partition, keys, maxBytes);
-      case Selection.ByKey(KeyScope.OfPartition(int partition), Optional<Key> after, int most) ->
+      case Selection.ByKey(KeyScope.OfPartition scope, Optional<Key> after, int most) ->
           scan(
-              new Selection.OfPartition(partition, after),
-              registers -> ScanPage.takeKeys(registers, most, maxBytes));
-      case Selection.ByKey(_, _, int most) -> scanIndex(selection, most, maxBytes);
-      case Selection.ByExpiry(_, _, int most) -> scanIndex(selection, most, maxBytes);
+              new Selection.OfPartition(scope.partition(), after),
+              registers -> ScanPage.take(registers, most, maxBytes, scope::summarize));
+      case Selection.ByKey(KeyScope scope, _, int most) ->
+          scanIndex(selection, rows -> ScanPage.take(rows, most, maxBytes, scope::summarize));
+      case Selection.ByExpiry(_, _, int most) ->
+          scanIndex(
+              selection,
+              rows -> ScanPage.take(rows, most, maxBytes, StoredRegister::withoutContent));
     };
   }
 
@@ -186,9 +190,10 @@ final class RegisterReader implements IndexScan.Source {
   }
 
   /// A damaged index fails the store, whose repair builds a new one.
-  private ScanPage scanIndex(Selection selection, int most, int maxBytes) throws IOException {
+  private ScanPage scanIndex(Selection selection, Function<IndexScan, ScanPage> take)
+      throws IOException {
     try (IndexScan scan = index.scan(selection, this)) {
-      ScanPage scanPage = ScanPage.takeKeys(scan, most, maxBytes);
+      ScanPage scanPage = take.apply(scan);
       scan.check();
       return scanPage;
     } catch (DamagedPlaceException damage) {

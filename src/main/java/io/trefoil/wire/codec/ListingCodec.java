@@ -7,6 +7,7 @@ import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyRange;
@@ -51,7 +52,7 @@ public final class ListingCodec {
   private static void encode(ProtoWriter out, int field, ListKeys question) {
     int message = out.begin(field);
     switch (question.scope()) {
-      case KeyScope.WithPrefix(Level level, _) ->
+      case KeyScope.WithPrefix(Level level, _, _) ->
           out.string(ListingProto.ListKeys.PREFIX_FIELD_NUMBER, level.prefix());
       case KeyScope.OfPartition(int partition) ->
           out.optionalVarint(ListingProto.ListKeys.PARTITION_FIELD_NUMBER, partition);
@@ -60,12 +61,14 @@ public final class ListingCodec {
         .after()
         .ifPresent(key -> out.string(ListingProto.ListKeys.AFTER_FIELD_NUMBER, key.text()));
     out.uint32(ListingProto.ListKeys.MOST_FIELD_NUMBER, question.most());
-    if (question.scope() instanceof KeyScope.WithPrefix(Level level, boolean skips)) {
+    if (question.scope()
+        instanceof KeyScope.WithPrefix(Level level, boolean skips, boolean values)) {
       if (!level.delimiter().isEmpty()) {
         out.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER, level.delimiter());
       }
       out.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER, skips);
       encode(out, level.range());
+      out.bool(ListingProto.ListKeys.VALUES_FIELD_NUMBER, values);
     }
     out.end(message);
   }
@@ -84,10 +87,11 @@ public final class ListingCodec {
     String delimiter = partOfKey(in.string(ListingProto.ListKeys.DELIMITER_FIELD_NUMBER));
     boolean skips = in.bool(ListingProto.ListKeys.SKIPS_FIELD_NUMBER);
     KeyRange range = range(in);
+    boolean values = in.bool(ListingProto.ListKeys.VALUES_FIELD_NUMBER);
     KeyScope scope =
         switch (field) {
           case ListingProto.ListKeys.PREFIX_FIELD_NUMBER ->
-              new KeyScope.WithPrefix(new Level(prefix, delimiter, range), skips);
+              new KeyScope.WithPrefix(new Level(prefix, delimiter, range), skips, values);
           case ListingProto.ListKeys.PARTITION_FIELD_NUMBER -> new KeyScope.OfPartition(partition);
           default -> throw UndecodableException.newer();
         };
@@ -156,6 +160,10 @@ public final class ListingCodec {
     held.lock()
         .ifPresent(
             lock -> ModelCodec.encode(out, ListingProto.HeldKey.LOCK_FIELD_NUMBER, lock.ballot()));
+    held.summary()
+        .map(summary -> summary.sent().bytes())
+        .filter(bytes -> bytes.length > 0)
+        .ifPresent(bytes -> out.bytes(ListingProto.HeldKey.VALUE_FIELD_NUMBER, bytes));
   }
 
   /// Decodes what a voter holds for a key.
@@ -170,21 +178,15 @@ public final class ListingCodec {
     boolean isDeleted = in.bool(ListingProto.HeldKey.DELETED_FIELD_NUMBER);
     long expiresAtMillis = in.varint(ListingProto.HeldKey.EXPIRES_AT_MILLIS_FIELD_NUMBER);
     unless(expiresAtMillis >= 0, "expiry");
-    return new HeldKey(
-        key,
-        accepted,
-        version,
-        isDeleted,
-        expiresAtMillis,
-        summary(in),
-        in.optional(ListingProto.HeldKey.LOCK_FIELD_NUMBER, ModelCodec::version));
-  }
-
-  private static Optional<ValueSummary> summary(ProtoReader in) throws UndecodableException {
-    boolean isPresent = in.has(ListingProto.HeldKey.SIZE_FIELD_NUMBER);
+    boolean hasSummary = in.has(ListingProto.HeldKey.SIZE_FIELD_NUMBER);
     int size = in.uint32(ListingProto.HeldKey.SIZE_FIELD_NUMBER);
-    unless(size >= 0, "size");
     String type = ModelCodec.contentType(in, ListingProto.HeldKey.CONTENT_TYPE_FIELD_NUMBER);
-    return isPresent ? Optional.of(new ValueSummary(size, type)) : Optional.empty();
+    Optional<Version> lock =
+        in.optional(ListingProto.HeldKey.LOCK_FIELD_NUMBER, ModelCodec::version);
+    byte[] sent = in.bytes(ListingProto.HeldKey.VALUE_FIELD_NUMBER);
+    unless(size >= 0 && (sent.length == 0 || sent.length == size), "size");
+    Optional<ValueSummary> summary =
+        hasSummary ? Optional.of(new ValueSummary(size, new Value(sent, type))) : Optional.empty();
+    return new HeldKey(key, accepted, version, isDeleted, expiresAtMillis, summary, lock);
   }
 }

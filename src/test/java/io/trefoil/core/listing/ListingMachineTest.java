@@ -28,6 +28,7 @@ import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.model.table.ValueSummary;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.ReplicaSet;
@@ -67,6 +68,25 @@ class ListingMachineTest {
     Outcome.Listed page = list(ALL, Optional.empty(), 10);
     assertEquals(List.of(listed("a", 1), listed("b", 2), listed("é", 3)), page.keys());
     assertEquals(Optional.empty(), page.next());
+  }
+
+  @Test
+  void onlySmallValuesOnWhichAQuorumAgreesComeWithTheirKeys() {
+    var large = Value.of(new byte[KeyScope.WithPrefix.SMALL_VALUE_BYTES + 1]);
+    hold("a", value(1), 1, 2, 3);
+    hold(
+        "b",
+        Register.accepting(ballot(2), new Record(new Version(ballot(2)), Optional.of(large), 0)),
+        1,
+        2,
+        3);
+    hold("c", value(3), 1);
+    net.site(3).crash();
+    var scope = new KeyScope.WithPrefix(new Level("", ""), false, true);
+    List<ListedKey> keys = list(scope, Optional.empty(), 10).keys();
+    assertEquals(value(1).record().flatMap(Record::value), keys.get(0).value());
+    assertEquals(Optional.of(ValueSummary.of(large)), keys.get(1).summary());
+    assertEquals(ListedKey.disputed(new Key("c")), keys.get(2));
   }
 
   @Test

@@ -8,12 +8,14 @@ import io.trefoil.core.listing.protocol.ListingTurn;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.ReplicaSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +45,11 @@ public final class KeyLister {
   /// the node restarts, so a late answer to the previous run could pass for an answer to a new
   /// listing. Therefore messages have their own numbers, which start far apart in each run.
   private long lastNumber;
+
+  /// The first partition of each distinct replica set, in the map of [#sampledEpoch].
+  private final Map<ReplicaSet, Integer> samples = new LinkedHashMap<>();
+
+  private long sampledEpoch;
 
   /// One listing under way.
   private static final class Listing {
@@ -120,7 +127,9 @@ public final class KeyLister {
   /// Replies with the page if there are enough answers, and returns whether it did.
   private boolean conclude(Listing listing, ListingTurn turn) {
     PageMerge merge = merge(listing);
-    boolean isEnough = listing.request.isPartial() ? merge.hasAllAvailable() : merge.isComplete();
+    boolean isEnough =
+        merge.isComplete(samples(listing.request.scope()))
+            || listing.request.isPartial() && merge.hasAllAvailable();
     if (isEnough) {
       ListRequest request = listing.request;
       open.remove(listing.number);
@@ -145,8 +154,7 @@ public final class KeyLister {
   private void ask(Listing listing, ListingTurn turn) {
     ListRequest request = listing.request;
     var voters = new LinkedHashSet<NodeId>();
-    PageMerge.partitions(directory, request.scope())
-        .forEach(partition -> voters.addAll(set(partition).all()));
+    samples(request.scope()).forEach(partition -> voters.addAll(set(partition).all()));
     // A folder has keys in many partitions, so every voter may name every folder. Its share of the
     // page is then the whole page.
     boolean hasFolders = !request.scope().level().delimiter().isEmpty();
@@ -169,6 +177,22 @@ public final class KeyLister {
   private int shareOf(int most, int voters) {
     int each = set(0).all().size();
     return Math.min(most, EXTRA_KEYS + (int) Math.ceilDiv(5L * most * each, 4L * voters));
+  }
+
+  /// One partition for each distinct replica set of a scope. A small cluster has few such sets, and
+  /// visiting its thousands of partitions would be most of the work for a short page.
+  private Collection<Integer> samples(KeyScope scope) {
+    if (scope instanceof KeyScope.OfPartition(int partition)) {
+      return List.of(partition);
+    }
+    if (sampledEpoch != directory.epoch()) {
+      sampledEpoch = directory.epoch();
+      samples.clear();
+      for (int partition = 0; partition < directory.partitions(); partition++) {
+        samples.putIfAbsent(set(partition), partition);
+      }
+    }
+    return samples.values();
   }
 
   private ReplicaSet set(int partition) {

@@ -18,6 +18,7 @@ import io.trefoil.core.ring.Quorum;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,9 +62,17 @@ final class PageMerge {
         });
   }
 
-  /// Whether a quorum of every partition has answered.
-  boolean isComplete() {
-    return partitions(directory, scope).allMatch(partition -> isCovered(set(partition), partition));
+  /// Whether a quorum of every partition has answered. Partitions with the same replica set can
+  /// differ only where a replica is damaged, so the others need no check of their own.
+  ///
+  /// @param samples one partition for each distinct replica set of the scope
+  boolean isComplete(Collection<Integer> samples) {
+    Stream<Integer> damaged =
+        scope instanceof KeyScope.OfPartition
+            ? Stream.empty()
+            : answers.values().stream().flatMap(answer -> answer.damaged().stream());
+    return Stream.concat(samples.stream(), damaged.filter(each -> each < directory.partitions()))
+        .allMatch(partition -> isCovered(set(partition), partition));
   }
 
   /// Whether a partial listing is complete: every partition without a quorum of answers also lacks
@@ -101,15 +110,14 @@ final class PageMerge {
   }
 
   private IntStream uncovered() {
-    return partitions(directory, scope).filter(partition -> !isCovered(set(partition), partition));
+    return partitions().filter(partition -> !isCovered(set(partition), partition));
   }
 
   private boolean isAlive(NodeId voter) {
     return answers.containsKey(voter) || directory.isReachable(voter);
   }
 
-  /// The partitions of a scope.
-  static IntStream partitions(ClusterDirectory directory, KeyScope scope) {
+  private IntStream partitions() {
     return switch (scope) {
       case KeyScope.WithPrefix _ -> IntStream.range(0, directory.partitions());
       case KeyScope.OfPartition(int partition) -> IntStream.of(partition);
@@ -163,7 +171,7 @@ final class PageMerge {
   /// agree on no value in that folder, the named key may turn out to be deleted, while a skipped
   /// key has a value. Going on would then lose the folder.
   private Stream<Key> gaps(List<ListedKey> keys) {
-    if (!(scope instanceof KeyScope.WithPrefix(Level level, boolean skips)) || !skips) {
+    if (!(scope instanceof KeyScope.WithPrefix(Level level, boolean skips, _)) || !skips) {
       return Stream.empty();
     }
     Set<Key> shown = level.witnesses(keys).keySet();

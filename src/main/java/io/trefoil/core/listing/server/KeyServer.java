@@ -59,10 +59,16 @@ public final class KeyServer {
         && !readings.containsValue(reading)
         && !isDamaged(question.scope())) {
       readings.put(++requestIds, reading);
-      int most = Math.min(question.most(), MAX_KEYS);
+      int most = Math.min(question.most(), maxKeys(question.scope()));
       var selection = new Selection.ByKey(question.scope(), question.after(), most);
       turn.scan(requestIds, selection, MAX_BYTES);
     }
+  }
+
+  private static int maxKeys(KeyScope scope) {
+    return scope instanceof KeyScope.WithPrefix keys && keys.values()
+        ? KeyScope.WithPrefix.MAX_KEYS_WITH_VALUES
+        : MAX_KEYS;
   }
 
   private boolean isDamaged(KeyScope scope) {

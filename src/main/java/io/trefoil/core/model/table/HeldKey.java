@@ -9,13 +9,13 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Version;
 import java.util.Optional;
 
-/// What a voter holds for a key, without the value itself. Listings and watches work with these.
+/// What a voter holds for a key. Listings and watches work with these.
 ///
 /// @param accepted the ballot that the voter accepted last
 /// @param version the version of the record
 /// @param isDeleted whether the record is a tombstone
 /// @param expiresAtMillis when the value expires, in milliseconds since 1970; 0 for never
-/// @param summary the value's size and media type; present only in listings
+/// @param summary describes the value; present only in listings
 /// @param lock the version of the record's [KeyLock]; not in listings
 public record HeldKey(
     Key key,
@@ -36,7 +36,7 @@ public record HeldKey(
   /// a transaction that has already committed. So it gets no summary and does not count as deleted,
   /// which makes a listing read it.
   ///
-  /// @param stored must have a record, and come from [StoredRegister#withoutContent]
+  /// @param stored must have a record, and come from [KeyScope#summarize]
   public static HeldKey summarizing(StoredRegister stored) {
     HeldKey held = of(stored);
     if (held.lock.isPresent()) {
@@ -47,7 +47,7 @@ public record HeldKey(
             .register()
             .record()
             .flatMap(Record::value)
-            .map(value -> new ValueSummary(stored.omittedBytes(), value.contentType()));
+            .map(value -> new ValueSummary(value.bytes().length + stored.omittedBytes(), value));
     return new HeldKey(
         held.key,
         held.accepted,

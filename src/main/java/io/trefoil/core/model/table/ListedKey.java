@@ -2,6 +2,7 @@ package io.trefoil.core.model.table;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import java.util.Optional;
 
@@ -26,5 +27,15 @@ public record ListedKey(
         Optional.of(found.version()),
         found.expiresAtMillis(),
         found.value().map(ValueSummary::of));
+  }
+
+  /// The key's value, if it came with the listing.
+  public Optional<Value> value() {
+    return summary.flatMap(ValueSummary::value);
+  }
+
+  /// The same key without the bytes of its value.
+  public ListedKey withoutContent() {
+    return new ListedKey(key, version, expiresAtMillis, summary.map(ValueSummary::withoutContent));
   }
 }

@@ -138,12 +138,20 @@ public final class RegisterTable {
                   .map(key -> new StoredRegister(key, get(partition, key)))
                   .iterator(),
               maxBytes);
-      case Selection.ByKey(KeyScope.OfPartition(int partition), var after, int most) ->
-          ScanPage.takeKeys(stored(new Selection.OfPartition(partition, after)), most, maxBytes);
+      case Selection.ByKey(KeyScope.OfPartition scope, var after, int most) ->
+          ScanPage.take(
+              stored(new Selection.OfPartition(scope.partition(), after)),
+              most,
+              maxBytes,
+              scope::summarize);
       case Selection.ByKey(KeyScope.WithPrefix scope, var after, int most) ->
-          ScanPage.takeKeys(listed(scope, after, without), most, maxBytes);
+          ScanPage.take(listed(scope, after, without), most, maxBytes, scope::summarize);
       case Selection.ByExpiry(long untilMillis, var after, int most) ->
-          ScanPage.takeKeys(stored(expired(untilMillis, after), without), most, maxBytes);
+          ScanPage.take(
+              stored(expired(untilMillis, after), without),
+              most,
+              maxBytes,
+              StoredRegister::withoutContent);
     };
   }
 

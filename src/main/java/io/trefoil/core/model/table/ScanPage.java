@@ -25,16 +25,11 @@ public record ScanPage(List<StoredRegister> registers, boolean last) {
     return take(from, most, maxBytes, UnaryOperator.identity());
   }
 
-  /// Like [#take], but also limits the number of registers, and keeps each one [without its
-  /// content][StoredRegister#withoutContent], so that many pages fit into memory.
+  /// Like [#take], but keeps only a part of each register, so that many pages fit into memory.
   ///
   /// @param most the maximum number of registers
-  /// @param maxBytes approximately how much is read, including the values
-  public static ScanPage takeKeys(Iterator<StoredRegister> from, int most, int maxBytes) {
-    return take(from, most, maxBytes, StoredRegister::withoutContent);
-  }
-
-  private static ScanPage take(
+  /// @param maxBytes approximately how much is read, including what is not kept
+  public static ScanPage take(
       Iterator<StoredRegister> from, int most, int maxBytes, UnaryOperator<StoredRegister> kept) {
     var taken = new ArrayList<StoredRegister>();
     long bytes = 0;

@@ -67,10 +67,9 @@ public sealed interface Selection {
     }
   }
 
-  /// Registers in the order of the scope's [KeyRange], [without their
-  /// content][io.trefoil.core.model.StoredRegister#withoutContent]. A scope over several partitions
-  /// uses the index, so it finds only values, and tombstones whose deletion is not yet known to be
-  /// chosen.
+  /// Registers in the order of the scope's [KeyRange], each reduced to [what the scope
+  /// needs][KeyScope#summarize]. A scope over several partitions uses the index, so it finds only
+  /// values, and tombstones whose deletion is not yet known to be chosen.
   ///
   /// @param after start after this key; empty to start with the first
   /// @param most the maximum number of registers
