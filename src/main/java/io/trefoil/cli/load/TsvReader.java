@@ -1,7 +1,6 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.core.model.Key;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +20,6 @@ import java.util.regex.Pattern;
 public final class TsvReader implements RecordSource {
 
   private static final int BUFFER = 1 << 16;
-  private static final int END = -1;
 
   /// The last line of a complete listing over HTTP.
   private static final byte[] END_OF_LISTING = "{\"next\":null}".getBytes(StandardCharsets.UTF_8);
@@ -33,6 +31,9 @@ public final class TsvReader implements RecordSource {
   private final boolean isText;
   private final Map<Key, Long> seen = new HashMap<>();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private final byte[] buffer = new byte[BUFFER];
+  private int position;
+  private int limit;
   private long number;
   private long carriageReturns;
 
@@ -41,7 +42,7 @@ public final class TsvReader implements RecordSource {
   /// @param in the text, not compressed
   /// @param isText whether to drop a carriage return at the end of a line
   public TsvReader(InputStream in, boolean isText) {
-    this.in = new BufferedInputStream(in, BUFFER);
+    this.in = in;
     this.isText = isText;
   }
 
@@ -56,13 +57,12 @@ public final class TsvReader implements RecordSource {
 
   private Optional<byte[]> nextLine() throws IOException {
     line.reset();
-    int b = in.read();
-    if (b == END) {
+    if (!hasInput()) {
       return Optional.empty();
     }
-    while (b != '\n' && b != END) {
-      line.write(b);
-      b = in.read();
+    boolean isComplete = false;
+    while (!isComplete && hasInput()) {
+      isComplete = takeToLineFeed();
     }
     number++;
     byte[] bytes = line.toByteArray();
@@ -71,6 +71,28 @@ public final class TsvReader implements RecordSource {
     }
     carriageReturns += isText ? 0 : 1;
     return Optional.of(isText ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
+  }
+
+  /// Refills the buffer if it is used up.
+  private boolean hasInput() throws IOException {
+    if (position == limit) {
+      position = 0;
+      limit = Math.max(0, in.read(buffer));
+    }
+    return position < limit;
+  }
+
+  /// Moves the buffer's bytes up to the next line feed into the line.
+  ///
+  /// @return whether there was a line feed
+  private boolean takeToLineFeed() {
+    int end = position;
+    while (end < limit && buffer[end] != '\n') {
+      end++;
+    }
+    line.write(buffer, position, end - position);
+    position = Math.min(end + 1, limit);
+    return end < limit;
   }
 
   @Override
