@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
-"""Writes the tables and the chart of docs/reference/benchmarks.md from the results of run.py."""
+"""Writes the tables and the charts of docs/reference/benchmarks.md from the results of run.py."""
 
 import argparse
 import json
+import re
+from contextlib import contextmanager
 from pathlib import Path
 
 from clusters import TOP
@@ -73,48 +75,69 @@ def section(title, part):
     failed = [f"{figures['failed']:,} in *{label}* ({store})"
               for label, row in rows.items() for store, figures in row.items() if figures.get("failed")]
     # Under overload, refusals are the intended result.
-    return [f"### Results: {title}", f"{part['conditions']}. [What the rows mean](#{title}).", overview(rows),
+    return [f"### Results: {title}", f"{part['conditions']}. [What the rows mean](#{title}).",
+            *charts(title, rows), overview(rows),
             *([f"Failed requests: {', '.join(failed)}."] if failed and title != "overload" else []),
             "<details><summary>All figures</summary>", details(rows), "</details>"]
 
 
-def draw(rows, path):
-    """Bars for the ratios to etcd, with their standard errors."""
+def charts(title, rows):
+    """Draws the charts of a part, and yields the lines that show them."""
+    if compared := {label: row for label, row in rows.items() if "etcd" in row}:
+        with chart(title, height=1.2 + 0.35 * len(compared)) as axes:
+            draw_ratios(compared, axes)
+        yield f"![Throughput as a multiple of etcd's; the table has the figures](benchmarks-{title}.svg)"
+    if title == "sizing":
+        with chart(title, height=3) as axes:
+            draw_load(rows, axes)
+        yield f"![The rate of the load as the store grows; the table has the figures](benchmarks-{title}.svg)"
+
+
+@contextmanager
+def chart(title, height):
+    """The axes of a chart, which is saved afterwards. The height is in inches."""
     try:
         from matplotlib import pyplot
     except ImportError:
-        raise SystemExit("the chart needs matplotlib (Debian: python3-matplotlib)")
+        raise SystemExit("the charts need matplotlib (Debian: python3-matplotlib)")
     pyplot.rcParams.update({"svg.fonttype": "none", "svg.hashsalt": "trefoil"})  # The same results give the same file.
-    figure, axes = pyplot.subplots(figsize=(8, 1.2 + 0.35 * len(rows)), layout="constrained")
+    figure, axes = pyplot.subplots(figsize=(8, height), layout="constrained")
+    yield axes
+    axes.spines[["top", "right"]].set_visible(False)
+    axes.legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=4, frameon=False)
+    figure.savefig(PAGE.with_name(f"benchmarks-{title}.svg"), metadata={"Date": None})
+
+
+def draw_load(rows, axes):
+    steps = {int(re.sub(r"\D", "", label)) / 1e6: row for label, row in rows.items() if label.startswith("load")}
+    for name in builds(steps.values()):
+        axes.plot(list(steps), [row[name]["rate"] for row in steps.values()], marker="o", label=name)
+    axes.set(xlim=0, ylim=(0, 1.1 * axes.get_ylim()[1]), xlabel="millions of keys in the store", ylabel="keys loaded per second")
+
+
+def draw_ratios(rows, axes):
+    """Bars for the ratios to etcd, with their standard errors."""
     names = builds(rows.values())
     height = 0.8 / len(names)
     for i, name in enumerate(names):
-        ratios, errors = ([row[name].get(field, float("nan")) for row in rows.values()]
+        ratios, errors = ([row[name].get(field, 0) for row in rows.values()]
                           for field in ("rate_ratio", "rate_error"))
         places = [n - 0.4 + (i + 0.5) * height for n in range(len(rows))]
         axes.barh(places, ratios, height, xerr=errors, error_kw={"linewidth": 0.7}, label=name)
     axes.axvline(1, color="gray", linestyle="--", label="etcd")
     axes.set_yticks(range(len(rows)), list(rows))
     axes.set(ylim=(len(rows) - 0.4, -0.6), xlabel="throughput as a multiple of etcd's (lines: one standard error)")
-    axes.spines[["top", "right"]].set_visible(False)
-    axes.legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=len(names) + 1, frameon=False)
-    figure.savefig(path, metadata={"Date": None})
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--json", type=Path, default=RESULTS, help="the file of results")
-    parser.add_argument("--keep-chart", action="store_true", help="for when 'speed' did not run; needs no matplotlib")
     options = parser.parse_args()
     path = options.json
     if not path.is_file():
         parser.error(f"there is no {path}; bench/run.py writes it")
     results = json.loads(path.read_text())
     blocks = ["<!-- bench/report.py writes this section. -->"]
-    if rows := {label: row for label, row in results.get("speed", {}).get("rows", {}).items() if "etcd" in row}:
-        if not options.keep_chart:
-            draw(rows, PAGE.with_suffix(".svg"))
-        blocks.append("![Throughput as a multiple of etcd's; the table has the figures](benchmarks.svg)")
     blocks += [block for title, part in results.items() for block in section(title, part)]
     before, rest = PAGE.read_text().split(HEADING)
     PAGE.write_text(before + HEADING + "\n" + "\n\n".join(blocks) + "\n" + rest[rest.index(NEXT_HEADING):])

@@ -90,6 +90,8 @@ def conditions(options):
     trials = f"{options.rounds} trials of {options.seconds} s"
     if options.part == "overload":
         trials = f"one trial of {options.seconds} s after a lead-in of {options.lead_in} s"
+    if options.part == "sizing":
+        trials = f"one run, with {options.rounds * options.seconds} s for each kind of request"
     facts = [f"{options.keys:,} keys", trials,
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
     etcd = None if options.no_etcd else "etcd"
