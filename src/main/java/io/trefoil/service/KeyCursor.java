@@ -209,6 +209,7 @@ public final class KeyCursor implements AutoCloseable {
         .invoke(() -> mayBeSmall &= !listed.isEmpty());
   }
 
+  /// Without a reservation, values are listed for just enough keys to see whether there are few.
   private int pageSize() {
     if (query.values() && mayBeSmall) {
       return ReadMemory.FEW + 1;

@@ -277,6 +277,26 @@ class RealNodeTest {
   }
 
   @Test
+  void aListingHasSmallAndLargeValuesInTheOrderOfTheirKeys() {
+    List<String> values =
+        IntStream.range(10, 50)
+            .mapToObj(i -> String.valueOf(i).repeat(i % 13 == 0 ? 2_000 : 1))
+            .toList();
+    values.forEach(value -> put(request(), "sizes/" + value.substring(0, 2), value));
+    String path = "/v1/kv?prefix=sizes/&values=true";
+    assertEquals(values, request().get(path).path("keys.value"));
+    String stream = request().accept("application/x-ndjson").get(path).asString();
+    assertEquals(
+        values,
+        stream
+            .lines()
+            .map(JsonObject::new)
+            .filter(line -> line.containsKey("key"))
+            .map(line -> line.getString("value"))
+            .toList());
+  }
+
+  @Test
   void aSnapshotKeepsItsValuesUntilItIsFreed() {
     put(request(), "frozen/a", "old");
     String snapshot = "/v1/snapshots/" + request().post("/v1/snapshots").path("id");

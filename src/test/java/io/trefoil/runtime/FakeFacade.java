@@ -293,13 +293,13 @@ public class FakeFacade extends NodeFacade {
     return Uni.createFrom().item(1L);
   }
 
-  /// A partial listing lacks what the shown page lacks.
   private static ListedKey listed(KeyScope scope, Key key, Record record) {
     var stored = new StoredRegister(key, Register.accepting(record.version().ballot(), record));
     HeldKey held = HeldKey.summarizing(scope.summarize(stored));
     return new ListedKey(key, Optional.of(held.version()), held.expiresAtMillis(), held.summary());
   }
 
+  /// A partial listing lacks what the shown page lacks.
   private KeysView listed(
       KeyScope.WithPrefix scope, Optional<Key> after, int most, boolean isPartial) {
     List<ListedKey> all =

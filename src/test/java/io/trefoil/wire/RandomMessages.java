@@ -97,7 +97,7 @@ public final class RandomMessages {
               new Message.OfListing(
                   listKeys(
                       new KeyScope.WithPrefix(
-                          new Level(values.key().text(), "/", range()), true, true)));
+                          new Level(values.key().text(), "/", range()), true, values.coin())));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
           case Message.OfListing(HeldKeys _) ->
@@ -294,7 +294,7 @@ public final class RandomMessages {
 
   private HeldKey heldKey() {
     return HeldKey.summarizing(
-        new KeyScope.WithPrefix(new Level("", ""), false, true).summarize(register()));
+        new KeyScope.WithPrefix(new Level("", ""), false, values.coin()).summarize(register()));
   }
 
   private List<StoredRegister> stored() {

@@ -63,7 +63,7 @@ final class PageMerge {
   }
 
   /// Whether a quorum of every partition has answered. Partitions with the same replica set can
-  /// differ only where a replica is damaged, so the others need no check of their own.
+  /// differ only where a replica is damaged, so it checks the samples and the damaged partitions.
   ///
   /// @param samples one partition for each distinct replica set of the scope
   boolean isComplete(Collection<Integer> samples) {
