@@ -80,8 +80,6 @@ public class KeyService {
   /// The answer to a batch or listing is full when its values have this many bytes.
   final int answerBytes;
 
-  private final int valueBytes;
-
   private final Refusals overloads = new Refusals("operations-at-once");
   private final Duration idempotencyTime;
   private final Intake intake;
@@ -99,14 +97,14 @@ public class KeyService {
     this.idempotencyTime = settings.idempotencyTime();
     this.intake = new Intake(vertx);
     this.answerBytes = limits.batchBytes();
-    this.valueBytes = limits.valueBytes();
     this.rates =
         new RateLimit(
             vertx,
             limits.operationsPerSecond(),
             "operations-per-second",
             "trefoil.limits.operations-per-second");
-    this.readMemory = new ReadMemory(vertx, memory.answers(), valueBytes, MEMORY_TIMEOUT);
+    // Not the configured limit: stored values can be from a time, or a node, with a higher one.
+    this.readMemory = new ReadMemory(vertx, memory.answers(), Value.MAX_BYTES, MEMORY_TIMEOUT);
     this.watches = Budget.ofCount("watches", limits.watchers());
     Gauge.builder("trefoil.watchers", watches, Budget::used)
         .description("Clients that watch keys at this node")

@@ -72,7 +72,7 @@ record ListQuery(KeyCursor.Query keys, Form form) {
             new Level(parameters.prefix(PREFIX), parameters.prefix(DELIMITER), rangeOf(parameters)),
             parameters.key(AFTER),
             limit,
-            parameters.flag(VALUES),
+            parameters.flag(VALUES) && form != Form.COUNT,
             RequestOptions.of(http.headers()).timeoutMillis(),
             parameters.flag(PARTIAL)),
         form);
