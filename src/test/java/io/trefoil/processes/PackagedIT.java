@@ -44,6 +44,14 @@ class PackagedIT {
     assertTrue(out().contains("\"problem\":\"unreachable\""), out());
   }
 
+  /// The simulator uses parts of the libraries that a node does not, and a native executable may
+  /// lack them.
+  @Test
+  void theSimulatorRuns() throws Exception {
+    assertEquals(0, run("simulate", "--seed=1", "--duration=10s"), out() + err());
+    assertEquals(0, run("simulate", "--scenario=create", "--log=" + folder.resolve("log")), err());
+  }
+
   @Test
   void aWrongSettingStopsTheStartWithOneMessageThatNamesIt() throws Exception {
     assertEquals(1, run(serve("-Dtrefoil.peer.port=70000")));

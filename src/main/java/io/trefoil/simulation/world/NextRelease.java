@@ -86,7 +86,8 @@ final class NextRelease {
 
   private static Map<Integer, UnknownFieldSet.Field> fieldsOf(ByteString message) {
     try {
-      return UnknownFieldSet.parseFrom(message).asMap();
+      // Protobuf reads a concatenated ByteString with Unsafe, which fails in the native executable.
+      return UnknownFieldSet.parseFrom(message.toByteArray()).asMap();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a packet just written cannot be read", e);
     }
