@@ -27,7 +27,7 @@ public record ClusterSummary(String level, String message, String reason, String
 
   /// Writes the suggested commands as the user must type them.
   public ClusterSummary {
-    message = ProgramName.in(message);
+    reason = reason == null ? null : ProgramName.in(reason);
     advice = advice == null ? null : ProgramName.in(advice);
   }
 
@@ -57,6 +57,7 @@ public record ClusterSummary(String level, String message, String reason, String
         .or(() -> tooFew(view, members))
         .or(() -> joining(view))
         .or(() -> unstable(view))
+        .or(() -> twoZones(view, members))
         .orElseGet(
             () ->
                 new ClusterSummary(
@@ -214,8 +215,39 @@ public record ClusterSummary(String level, String message, String reason, String
         ? Optional.empty()
         : warning(
             "Each key has at most %d of %d replicas".formatted(count, view.replication()),
-            "The cluster has fewer members than its replication factor. Partitions count as fully replicated when every member has a replica.",
-            "Add nodes until the cluster has %d members.".formatted(view.replication()));
+            "The cluster has fewer members than its replication factor.",
+            startOrAdd(view, members)
+                + " until the cluster has %d members.".formatted(view.replication()));
+  }
+
+  /// Of two zones, one has the majority of each key's replicas. That is what remains after the loss
+  /// of one of three machines with several nodes each. A single zone is taken to be intended.
+  private static Optional<ClusterSummary> twoZones(ClusterView view, List<Member> members) {
+    List<String> zones = members.stream().map(Member::zone).distinct().sorted().toList();
+    return zones.size() != 2 || zones.contains("")
+        ? Optional.empty()
+        : warning(
+            "The replicas are in only two zones",
+            "The loss of zone %s or %s would make keys unavailable, and could lose writes."
+                .formatted(zones.getFirst(), zones.getLast()),
+            startOrAdd(view, members) + " in a third zone.");
+  }
+
+  /// The beginning of the advice for a cluster that lacks members. It names the dead nodes that
+  /// were not replaced, but not after a forced council: the nodes that it gave up must stay
+  /// stopped.
+  private static String startOrAdd(ClusterView view, List<Member> members) {
+    List<String> present = members.stream().map(Member::name).toList();
+    List<String> dead =
+        view.members().stream()
+            .filter(member -> member.stateLabel().equals("dead"))
+            .map(Member::name)
+            .filter(name -> !present.contains(name))
+            .distinct()
+            .toList();
+    return dead.isEmpty() || view.forcedEpoch() > 0
+        ? "Add nodes"
+        : "Start " + MemberNames.of(dead) + " again, or add nodes";
   }
 
   /// A join is a warning only if it is blocked, or if keys lack a replica until it ends, as after a

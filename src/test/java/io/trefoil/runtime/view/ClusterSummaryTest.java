@@ -61,6 +61,31 @@ class ClusterSummaryTest {
     assertTrue(summary.message().startsWith(beginning), summary.message());
   }
 
+  @ParameterizedTest
+  @CsvSource({"a a a a, ok", "a a b b, warning", "a a b c, ok"})
+  void twoZonesAreAWarning(String zones, String level) {
+    List<ClusterView.Member> members = new ArrayList<>();
+    for (String zone : zones.split(" ")) {
+      members.add(
+          member(
+              members.size() + 1,
+              MemberStatus.ACTIVE,
+              zone,
+              MemberState.ALIVE,
+              9,
+              Optional.empty()));
+    }
+    assertEquals(level, summary(members, 0, 0).level());
+  }
+
+  @Test
+  void anEvictedMemberIsNamedWhileTheClusterLacksIt() {
+    var evicted = member(3, MemberStatus.EVICTED, "", MemberState.DEAD, 9, Optional.empty());
+    assertEquals(
+        "Start n3 again, or add nodes until the cluster has 3 members.",
+        summary(List.of(idle(1), idle(2), evicted), 0, 0).advice());
+  }
+
   private boolean isCloned;
 
   @Test
@@ -221,14 +246,24 @@ class ClusterSummaryTest {
 
   private static ClusterView.Member member(
       int n, MemberState state, int disk, Optional<MemberLoad> load) {
+    return member(n, MemberStatus.ACTIVE, "", state, disk, load);
+  }
+
+  private static ClusterView.Member member(
+      int n,
+      MemberStatus status,
+      String zone,
+      MemberState state,
+      int disk,
+      Optional<MemberLoad> load) {
     return new ClusterView.Member(
         "n" + n,
         new NodeId(n),
-        Optional.of(MemberStatus.ACTIVE),
+        Optional.of(status),
         Optional.of(state),
         "",
         "",
-        "",
+        zone,
         1,
         0,
         Optional.empty(),
