@@ -52,6 +52,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
@@ -226,7 +227,7 @@ public final class CommandRunner {
       console.err().println("Before keys and values that begin with a dash, write '--'.");
     }
     UnmatchedArgumentException.printSuggestions(e, e.getCommandLine().getErr());
-    console.err().println("Try '" + command + " --help'.");
+    console.err().println(ProgramName.in("Try '" + command + " --help'."));
     return ExitCode.USAGE.code();
   }
 
@@ -257,13 +258,20 @@ public final class CommandRunner {
     if (wantsJson(parsed)) {
       print(console, failure);
     }
-    console.message(failure.getMessage());
+    Optional<EndpointOptions> nodes = endpointOptions(parsed);
+    console.message(
+        nodes.map(options -> options.addedTo(failure.getMessage())).orElse(failure.getMessage()));
+    nodes.flatMap(options -> options.adviceOn(failure)).ifPresent(console::message);
+    return failure.exitCode().code();
+  }
+
+  private static Optional<EndpointOptions> endpointOptions(ParseResult parsed) {
     for (var mixin : last(parsed).commandSpec().mixins().values()) {
       if (mixin.userObject() instanceof EndpointOptions options) {
-        options.adviceOn(failure).ifPresent(console::message);
+        return Optional.of(options);
       }
     }
-    return failure.exitCode().code();
+    return Optional.empty();
   }
 
   /// A problem is one line, as some commands print one document per line.

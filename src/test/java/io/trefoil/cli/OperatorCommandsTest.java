@@ -66,6 +66,20 @@ class OperatorCommandsTest {
   }
 
   @Test
+  void aSuggestedCommandGoesToTheSameCluster() {
+    keep(
+        "/v1/cluster",
+"""
+{"members":[],"stable":false,"summary":{"reason":"Run '/opt/trefoil council force'."}}""");
+    String command = "'trefoil council force -e " + store.endpoint() + "'";
+
+    assertEquals(0, captured.run("cluster", "-e", store.endpoint()));
+    assertTrue(captured.out().contains(command), captured.out());
+    assertEquals(3, captured.run("await-stable", "--wait=0", "-e", store.endpoint()));
+    assertTrue(captured.err().contains(command), captured.err());
+  }
+
+  @Test
   void aPreviewSendsTheChangeAndShowsWhatItMoves() {
     next(200, PREVIEW);
     assertEquals(0, captured.run("preview", "--join", "node-4", "-e", store.endpoint()));
@@ -174,7 +188,7 @@ class OperatorCommandsTest {
   void aCouncilIsForcedOnlyWithYes() {
     String[] force = {"council", "force", "--give-up", "node-2,node-3", "-e", store.endpoint()};
     assertEquals(2, captured.run(force));
-    assertTrue(captured.err().contains("given up: node-2, node-3"), captured.err());
+    assertTrue(captured.err().contains("to give up: node-2, node-3"), captured.err());
     assertTrue(captured.err().contains("are lost"), captured.err());
     assertEquals(List.of(), store.requests());
 
@@ -185,6 +199,7 @@ class OperatorCommandsTest {
             "council", "force", "--give-up=node-2,node-3", "--yes", "-e", store.endpoint()));
     assertEquals(
         """
+        the cluster continues without node-2, node-3
         epoch        1003
         council      a1
         forcedEpoch  1003

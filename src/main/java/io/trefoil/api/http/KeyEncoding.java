@@ -93,7 +93,7 @@ public final class KeyEncoding {
           String name =
               segment.isEmpty() ? "an empty path segment" : "the path segment '" + segment + "'";
           throw new IllegalArgumentException(
-              name + " may be removed on the way; write the key as " + root + "?key=");
+              name + " may be removed on the way; write the key as " + root + "?key=KEY");
         }
       }
     }

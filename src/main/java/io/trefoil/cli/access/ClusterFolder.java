@@ -76,6 +76,7 @@ final class ClusterFolder {
         path,
         folder -> {
           var authority = CertificateAuthority.create(cluster, Instant.now());
+          write(folder.resolve(".gitignore"), "# This folder holds secrets.\n*\n");
           write(folder.resolve(AUTHORITY), authority.certificate());
           write(folder.resolve(AUTHORITY_KEY), authority.key());
           write(folder.resolve(PEER_KEYS), TokenTable.newSecret() + "\n");
@@ -224,7 +225,8 @@ final class ClusterFolder {
   ClusterLayout layout() throws IOException {
     if (Files.notExists(path.resolve(COMMON))) {
       throw new CommandFailedException(
-          ExitCode.USAGE, path + " is no folder of 'trefoil init --hosts'; name that with --dir");
+          ExitCode.USAGE,
+          path + " was not written by 'trefoil init'; name the cluster's folder with --dir");
     }
     List<ClusterNode> nodes = new ArrayList<>();
     try (Stream<Path> entries = Files.list(path.resolve("nodes"))) {

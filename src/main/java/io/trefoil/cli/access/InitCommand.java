@@ -45,8 +45,7 @@ public final class InitCommand extends ResultCommand {
 
   private static final int MAX_NODES_PER_MACHINE = 32;
 
-  @ArgGroup(multiplicity = "1")
-  private Task task;
+  @ArgGroup private Task task;
 
   /// Exactly one of these is given.
   static final class Task {
@@ -137,6 +136,11 @@ public final class InitCommand extends ResultCommand {
   }
 
   private void checkOptions() {
+    if (task == null) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "give --hosts for a new cluster, or --add, --move or --renew for an existing one");
+    }
     OptionCheck.between("--days", days, 1, CertificateAuthority.DAYS);
     OptionCheck.between("--nodes-per-machine", nodesPerMachine, 1, MAX_NODES_PER_MACHINE);
     if (nodesPerMachine > 1 && task.hosts == null && task.added == null) {

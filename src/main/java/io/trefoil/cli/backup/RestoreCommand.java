@@ -198,6 +198,10 @@ public final class RestoreCommand extends ResultCommand {
     if (!isJson()) {
       console.print("%,d equal, %,d different, %,d missing".formatted(equal, different, missing));
     }
+    if (different > 0 && conflictPolicy == ConflictPolicy.KEEP) {
+      console.message(
+          "a key also counts as different if it has kept a newer value; --existing overwrite replaces such values");
+    }
     return report.exitCode();
   }
 }

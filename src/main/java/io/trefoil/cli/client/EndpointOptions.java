@@ -15,6 +15,7 @@ import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.core.operation.Request;
+import io.trefoil.runtime.settings.ProgramName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// The options of every command that sends requests to nodes.
 public final class EndpointOptions {
@@ -91,6 +95,8 @@ public final class EndpointOptions {
           "Which context of ~/.config/trefoil/config has the defaults of these options. Default:"
               + " TREFOIL_CONTEXT, else the one that the file chooses.")
   private String context;
+
+  @Spec private CommandSpec spec;
 
   private ClientProfile profile;
   private List<String> fileHeaders;
@@ -166,6 +172,18 @@ public final class EndpointOptions {
     return Optional.of(
         "no endpoint was given, so localhost was tried. For another cluster, add --context "
             + String.join(" or --context ", profile().contexts()));
+  }
+
+  /// The same text, with these options added to the commands that it suggests. Without them, a
+  /// pasted command would go to another cluster.
+  public String addedTo(String text) {
+    List<String> arguments = new ArrayList<>();
+    for (OptionSpec option : spec.options()) {
+      option
+          .originalStringValues()
+          .forEach(value -> arguments.addAll(List.of(option.shortestName(), value)));
+    }
+    return ProgramName.withArguments(text, arguments);
   }
 
   private Optional<Path> file(Path option, String name) {

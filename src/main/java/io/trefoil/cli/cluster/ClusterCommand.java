@@ -43,7 +43,7 @@ public final class ClusterCommand extends ResultCommand {
         console.json(view);
       }
     } else {
-      ClusterText.lines(view).forEach(console::print);
+      ClusterText.lines(view, nodes::addedTo).forEach(console::print);
     }
     if (watch) {
       new EventWatch(console, isJson()).follow(nodes);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,12 +36,14 @@ final class ClusterText {
   private ClusterText() {}
 
   /// The lines, within [TextWidth#COLUMNS].
-  static List<String> lines(JsonNode view) {
+  ///
+  /// @param commands completes the commands that a text suggests
+  static List<String> lines(JsonNode view, UnaryOperator<String> commands) {
     JsonNode summary = view.path("summary");
     List<String> lines =
         new ArrayList<>(TextWidth.wrap("", JsonTable.text(summary.path("message"))));
-    lines.addAll(TextWidth.wrap("Why:   ", JsonTable.text(summary.path("reason"))));
-    lines.addAll(TextWidth.wrap("To do: ", JsonTable.text(summary.path("advice"))));
+    lines.addAll(TextWidth.wrap("Why:   ", commands.apply(JsonTable.text(summary.path("reason")))));
+    lines.addAll(TextWidth.wrap("To do: ", commands.apply(JsonTable.text(summary.path("advice")))));
     if (!lines.isEmpty()) {
       lines.add("");
     }

@@ -52,7 +52,7 @@ public final class CouncilForceCommand extends ResultCommand {
   @Override
   protected void run() {
     WARNING.forEach(console::message);
-    console.message("given up: " + String.join(", ", givenUp));
+    console.message("members to give up: " + String.join(", ", givenUp));
     if (!yes) {
       throw new CommandFailedException(ExitCode.USAGE, "nothing was done; add --yes to do it");
     }
@@ -60,6 +60,7 @@ public final class CouncilForceCommand extends ResultCommand {
     if (isJson()) {
       console.json(view);
     } else {
+      console.print("the cluster continues without " + String.join(", ", givenUp));
       JsonTable.lines(view, List.of("epoch", "council", "forcedEpoch")).forEach(console::print);
     }
   }

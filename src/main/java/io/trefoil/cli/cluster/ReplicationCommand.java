@@ -6,7 +6,6 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.runtime.settings.Replication;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -43,6 +42,6 @@ public final class ReplicationCommand extends ResultCommand {
         body.put("outcome", "done"),
         "each key gets "
             + replicas
-            + ProgramName.in(" replicas; 'trefoil await-stable' waits for that"));
+            + nodes.addedTo(" replicas; 'trefoil await-stable' waits for that"));
   }
 }

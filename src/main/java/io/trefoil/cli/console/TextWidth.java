@@ -14,17 +14,15 @@ public final class TextWidth {
   private TextWidth() {}
 
   /// The text behind a label, broken between words where possible. Later lines are indented. A
-  /// quoted command that fits into a line is not broken, so that it can be copied.
+  /// quoted command is never broken, so that it can be copied.
   public static List<String> wrap(String label, String text) {
     int width = COLUMNS - label.length();
     String words =
-        Pattern.compile("'trefoil [^']*'\\S*")
+        Pattern.compile("'(?:[^ ']*/)?trefoil [^']*'\\S*")
             .matcher(text)
-            .replaceAll(
-                command ->
-                    command.group().length() > width ? "$0" : "_".repeat(command.group().length()));
+            .replaceAll(command -> "\0".repeat(command.group().length()));
     Matcher part =
-        Pattern.compile("(.{1,%d})(?: +|$)|.{%1$d}".formatted(width), Pattern.DOTALL)
+        Pattern.compile("(.{1,%d})(?: +|$)|\0+ *|.{%1$d}".formatted(width), Pattern.DOTALL)
             .matcher(words);
     List<String> lines = new ArrayList<>();
     while (part.find()) {

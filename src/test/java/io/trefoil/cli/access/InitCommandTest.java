@@ -42,6 +42,7 @@ class InitCommandTest {
     assertTrue(
         text("nodes/c/config/application.properties")
             .contains("seeds=10.0.0.1:7400,b.example:7400,[fd00::3]:7400\n"));
+    assertTrue(text(".gitignore").endsWith("\n*\n"));
     NodeCertificate.read(text("nodes/c/node.pem") + text("ca.crt")).usableAt(Instant.now());
     assertTrue(Files.readString(home.resolve("trefoil/config")).contains("https://b.example:8443"));
   }
@@ -55,6 +56,7 @@ class InitCommandTest {
     assertEquals(2, init("--add=d=10.0.0.4,A=10.0.0.5"));
     assertEquals(2, init("--add=d=10.0.0.1"));
     assertEquals(2, init("--add=d", "--shared-names=store"));
+    assertEquals(2, init("--shared-names=store"));
     assertEquals(2, init("--renew", "--shared-names=*.example"));
     assertEquals(2, init("--renew", "--nodes-per-machine=2"));
     for (String move : List.of("a", "d=10.0.0.4", "c=10.0.0.1", "a=127.0.0.1")) {

@@ -18,11 +18,8 @@ class TextWidthTest {
   }
 
   @Test
-  void aCommandThatIsTooLongIsBrokenBetweenWords() {
-    String name = "x".repeat(90) + "'";
-
-    assertEquals(
-        List.of("'trefoil decommission", name),
-        TextWidth.wrap("", "'trefoil decommission " + name));
+  void aCommandThatIsTooLongIsNotBrokenEither() {
+    String command = "'./trefoil decommission " + "x".repeat(90) + " --context shop'";
+    assertEquals(List.of("Run", command, "now."), TextWidth.wrap("", "Run " + command + " now."));
   }
 }
