@@ -45,9 +45,10 @@ def ycsb(options):
             stack.enter_context(cluster).start()
             if run(cluster, "-load", recordcount=options.keys)["inserted"] != options.keys:
                 raise SystemExit(f"{cluster.name}: not all records were loaded")
-            if cluster.java():
-                play(cluster, next(iter(WORKLOADS.values())), options.warm_up)
-        for row, workload in WORKLOADS.items():
+        for n, (row, workload) in enumerate(WORKLOADS.items()):
+            for cluster in clusters:
+                if cluster.java() and (n == 0 or "scanproportion" in workload):  # No other workload runs the code of scans.
+                    play(cluster, workload, options.warm_up)
             results = alternate(clusters, lambda cluster: play(cluster, workload, options.seconds), options.rounds)
             for cluster, figures in zip(clusters, results):
                 yield row, cluster.name, figures
