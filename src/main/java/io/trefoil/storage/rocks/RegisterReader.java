@@ -229,7 +229,10 @@ final class RegisterReader implements IndexScan.Source {
     try {
       List<byte[]> stored = database.db().multiGetAsList(rows);
       for (int i = 0; i < places.size(); i++) {
-        if (stored.get(i) != null) {
+        if (stored.get(i) == null) {
+          // The binding returns null for a row with any error, too. Only a single read tells which.
+          registers.addAll(readEach(List.of(places.get(i))));
+        } else {
           registers.add(new StoredRegister(places.get(i).key(), decode(stored.get(i))));
         }
       }

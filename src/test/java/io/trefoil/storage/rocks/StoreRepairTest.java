@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
+@Tag("slow")
 class StoreRepairTest {
 
   private static final int KEYS = 160;
@@ -112,6 +114,16 @@ class StoreRepairTest {
     filled.store.verifyTables();
 
     assertTrue(filled.store.isDamaged());
+  }
+
+  @Test
+  void aListingDoesNotTakeADamagedBlockForAbsentKeys() throws Exception {
+    FileDamage.BIT_IN_THE_MIDDLE.applyTo(table("default"));
+    RocksStore store = filled.reopen();
+    var all = new Selection.ByKey(new KeyScope.WithPrefix(""), Optional.empty(), KEYS);
+
+    assertThrows(DamagedRegisterException.class, () -> store.scan(all, Integer.MAX_VALUE));
+    assertTrue(store.isDamaged());
   }
 
   @Test
