@@ -168,7 +168,8 @@ public final class Simulation {
     clients.expectSuccess(settings.scenario().mix() == FaultMix.CALM);
     workload.start(clients);
     mirrors.forEach(Mirror::connect);
-    long end = world.nanos() + settings.duration().toNanos();
+    long end =
+        world.nanos() + Math.max(settings.duration().toNanos(), workload.minDuration().toNanos());
     while (!workload.isDone() && world.nanos() < end && world.violations().isEmpty()) {
       world.run(SLICE);
       if (changesMaps()) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// @param nodes 1 to 10,000
 /// @param scenario the workload and the faults
 /// @param duration the longest time with faults, in virtual time; the run ends earlier when the
-///   clients have finished
+///   clients have finished, and later if their checks need more time
 /// @param rules the rules of the register protocol in force; all of them, unless a test examines
 ///   what happens without one
 /// @param production whether the nodes have the delays and memory of real ones, instead of those

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The scenarios beyond the heritage that need no change of the map: 13, 16, 17, 20, 21, 22, 28 and
-/// 32.
+/// Failures, retries and wrong clocks that the course's scenarios lack. The cluster map stays the
+/// same.
 @Tag("simulation")
 class BeyondScenariosTest {
 
@@ -167,41 +167,34 @@ class BeyondScenariosTest {
     cluster.assertClean();
   }
 
-  /// 23: the clients of a coordinator that dies repeat their operation elsewhere.
+  /// The coordinator of an addition dies, a little later in each round. Its client repeats the
+  /// addition at another node, and the sum shows whether it was applied twice.
   @Test
   void aRetryWithTheSameIdempotencyKeyIsDoneOnce() {
-    int done = 0;
-    int foundDone = 0;
-    for (long seed = 0; seed < 100; seed++) {
-      Cluster cluster = Cluster.ready(seed);
-      write(cluster, "before", new Condition.Absent());
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 5));
+    var add = new Operation.Add(KEY, 1, 20, new Condition.Always());
+    int rounds = 40;
+    int appliedAtFirst = 0;
+    for (int sum = 1; sum <= rounds; sum++) {
       List<Optional<Outcome>> outcomes = new ArrayList<>();
       int first = cluster.anyRunning();
-      var update = Cluster.put(KEY, "once", new Condition.Present());
-      cluster.begin(first, update, 77, outcomes);
-      cluster.run(Duration.ofNanos(cluster.random.nextLong(10_000_000)));
+      cluster.begin(first, add, sum, outcomes);
+      cluster.run(Duration.ofMillis(10).multipliedBy(sum - 1).dividedBy(rounds));
       cluster.crash(first);
       cluster.run(Duration.ofMillis(1));
-      boolean answered = outcomes.getFirst().isPresent();
-      boolean wasThere = holds(cluster, "once");
+      appliedAtFirst += holds(cluster, sum) ? 1 : 0;
 
-      outcomes.clear();
-      cluster.begin(cluster.anyRunning(), update, 77, outcomes);
-      cluster.await(Duration.ofSeconds(3), "an answer", () -> !outcomes.isEmpty());
-      boolean isDone = outcomes.getFirst().orElseThrow() instanceof Outcome.Done;
-      assertTrue(isDone || !answered, "what was done is found to be " + cluster);
-      if (isDone) {
-        done++;
-        foundDone += wasThere ? 1 : 0;
-        assertEquals(value("once"), read(cluster));
-        write(cluster, "after", new Condition.Always());
-        cluster.world.apply(new Fault.Heal());
-        cluster.run(Duration.ofSeconds(5));
-        assertEquals(value("after"), read(cluster), "it is not done again " + cluster);
-      }
-      assertEquals(List.of(), cluster.world.violations());
+      cluster.begin(cluster.anyRunning(), add, sum, outcomes);
+      cluster.await(Duration.ofSeconds(3), "an answer", () -> outcomes.size() == 2);
+
+      assertInstanceOf(Outcome.Done.class, outcomes.getLast().orElseThrow());
+      cluster.world.apply(new Fault.Heal());
+      cluster.run(Duration.ofSeconds(5));
+      assertEquals(sum, Operation.Add.number(read(cluster).orElseThrow()), cluster::toString);
     }
-    assertTrue(done > 50 && foundDone > 10 && foundDone < done, done + ", before " + foundDone);
+    assertEquals(List.of(), cluster.world.violations());
+    assertTrue(
+        appliedAtFirst > 0 && appliedAtFirst < rounds, "applied at first: " + appliedAtFirst);
   }
 
   @ParameterizedTest
@@ -244,14 +237,18 @@ class BeyondScenariosTest {
     cluster.assertClean();
   }
 
-  /// Whether any replica that runs has accepted a value.
-  private static boolean holds(Cluster cluster, String text) {
+  /// Whether any replica that runs has accepted this sum.
+  private static boolean holds(Cluster cluster, long sum) {
     return cluster.said.stream()
         .anyMatch(
             s ->
                 s.event() instanceof Event.ReplicaServed served
                     && served.success()
-                    && served.record().flatMap(r -> r.value()).equals(value(text)));
+                    && served
+                        .record()
+                        .flatMap(r -> r.value())
+                        .map(Operation.Add::number)
+                        .equals(Optional.of(sum)));
   }
 
   private static boolean names(Cluster.Said said, Host wrong, long step) {

@@ -16,6 +16,7 @@ import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -29,13 +30,25 @@ class OverloadTest {
   private static final Duration STEP_TIME = Duration.ofNanos(350_000);
 
   @RuleTest(Rule.LIMIT_CONCURRENCY)
+  @Tag("slow")
   void aCrowdGetsAsMuchDoneAsAFewClients(Set<Rule> rules) {
     run(Overload.Shape.EVEN, rules);
   }
 
   @RuleTest(Rule.SPARE_SLOW_VOTERS)
+  @Tag("slow")
   void oneSlowNodeStillServesItsClients(Set<Rule> rules) {
     run(Overload.Shape.ONE_SLOW_NODE, rules);
+  }
+
+  @Test
+  void aRunThatEndsBeforeItsLastCheckIsAnError() {
+    Cluster cluster = ready(3, Rule.ALL);
+    var overload = new Overload(Overload.Shape.EVEN, STEP_TIME);
+    overload.start(new Clients(cluster.world, cluster.history, Cluster.TIMEOUT_MILLIS));
+    cluster.run(Duration.ofMillis(100));
+
+    assertEquals(Optional.of("the run ended before its last phase"), overload.check());
   }
 
   /// The packets to node 0 wait for longer and longer, as in a socket that fills up.

@@ -80,7 +80,9 @@ public final class SimulateCommand extends ResultCommand {
       paramLabel = "TIME",
       defaultValue = "30s",
       converter = Seconds.class,
-      description = "How long faults are injected, in virtual time. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long faults are injected, in virtual time. The scenario overload has none, and"
+              + " always runs to its end. Default: ${DEFAULT-VALUE}.")
   private Duration duration;
 
   @Option(

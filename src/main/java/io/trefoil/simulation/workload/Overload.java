@@ -38,6 +38,7 @@ public final class Overload implements Workload {
 
   private static final int FEW_PER_NODE = 16;
   private static final int MANY_PER_NODE = 480;
+  private static final List<Integer> PHASES = List.of(FEW_PER_NODE, MANY_PER_NODE, FEW_PER_NODE);
   private static final int KEYS = 5_000;
   private static final double MIN_RATIO = 0.9;
 
@@ -117,7 +118,12 @@ public final class Overload implements Workload {
     }
     world.observe(new Members());
     writeLightly();
-    phases(List.of(FEW_PER_NODE, MANY_PER_NODE, FEW_PER_NODE));
+    phases(PHASES);
+  }
+
+  @Override
+  public Duration minDuration() {
+    return LEAD_IN.plus(MEASURED).multipliedBy(PHASES.size());
   }
 
   @Override
@@ -134,7 +140,7 @@ public final class Overload implements Workload {
 
   @Override
   public Optional<String> check() {
-    return Optional.empty();
+    return isDone ? Optional.empty() : Optional.of("the run ended before its last phase");
   }
 
   private void phases(List<Integer> clientsPerNode) {

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.workload;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /// The operations that clients do in a run, and the check of their results.
@@ -7,6 +8,12 @@ public interface Workload {
 
   /// Starts the clients.
   void start(Clients clients);
+
+  /// How long the clients must work until all their checks have been made. A run gives them this
+  /// time even if its faults end sooner, and [#check] fails if it did not.
+  default Duration minDuration() {
+    return Duration.ZERO;
+  }
 
   /// Whether the clients have finished.
   boolean isDone();

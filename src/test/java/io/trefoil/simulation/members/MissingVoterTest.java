@@ -20,13 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// One voter of a key is away, and the others have noticed it. Clients put that key at all other
-/// nodes at the same time. The first puts collide, and may end as unknown. Then the key is hot, and
-/// every put is done.
+/// nodes at the same time. Every put is done, from the first one on.
 @Tag("simulation")
 class MissingVoterTest {
 
   private static final Key KEY = new Key("key");
-  private static final int FIRST_ROUNDS = 10;
+
   private static final int ROUNDS = 40;
 
   static LongStream seeds() {
@@ -76,7 +75,6 @@ class MissingVoterTest {
 
     var failed =
         answers.stream()
-            .skip((long) FIRST_ROUNDS * others.size())
             .map(Optional::orElseThrow)
             .filter(outcome -> !(outcome instanceof Outcome.Done));
     assertEquals(List.of(), failed.toList());
