@@ -12,11 +12,9 @@ import io.trefoil.service.Caller;
 import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
-import org.jboss.logging.Logger;
 
 /// The keys and channels that a caller's programs may use.
 record CallerKeys(Caller caller) implements KeyAccess {
-  private static final Logger LOG = Logger.getLogger(CallerKeys.class);
 
   @Override
   public Key locate(KeyName name, boolean toWrite) {
@@ -27,11 +25,6 @@ record CallerKeys(Caller caller) implements KeyAccess {
     } catch (ProblemException refused) {
       throw new CommandException(ErrorReplies.of(refused).text() + " Nothing was written.");
     }
-  }
-
-  @Override
-  public void failed(Throwable defect) {
-    LOG.error("Commands of the Redis protocol could not be run, and changed nothing.", defect);
   }
 
   /// The prefixes of the channels on which the caller may publish.

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.service.problem.ProblemException;
 import java.util.HashMap;
 import java.util.Map;
@@ -190,6 +191,7 @@ public final class Budget {
     }
 
     private void set(long wanted) {
+      Check.that(wanted >= 0, "a hold gives back no more than it has taken");
       if (wanted != size) {
         held.merge(client, wanted - size, (own, more) -> own + more == 0 ? null : own + more);
         used += wanted - size;

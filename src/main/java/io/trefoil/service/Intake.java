@@ -152,7 +152,7 @@ final class Intake {
     for (Place place : places) {
       if (place.turn != null) {
         refuseIfLate(place, now);
-      } else if (place.caller.waitingOperations.get() > 0) {
+      } else if (place.ticket.hasBegun() && place.caller.waitingOperations.get() > 0) {
         if (place.ticket.heldNanos(now) > 2 * TARGET.toNanos()) {
           place.ticket.finish(now); // A batch can wait for seconds, and the limit must fall sooner.
         }

@@ -356,7 +356,7 @@ public class KeyService {
               if (!share.fits(bytes)) {
                 return share
                     .await()
-                    .onFailure()
+                    .onFailure(ProblemException.class)
                     .recoverWithNull()
                     .chain(() -> read(caller, left, used, isOutage, share));
               }

@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which package may import which, the table of docs/internals/ARCHITECTURE.md row by row; and what
 /// the protocol and the simulator must do without ([Bans]).
+@Tag("slow")
 class PackageRulesTest {
 
   /// Every package under io.trefoil, and what it may import of the others. A protocol's messages
@@ -40,7 +42,7 @@ class PackageRulesTest {
       """
       files              :
       core.model         :
-      core.admission     :
+      core.admission     : core.model
       core.operation     : core.model
       core.machine       : core.model core.operation
       core.clock         : core.model core.machine

@@ -13,6 +13,9 @@ public final class CapturedLog extends Handler implements AutoCloseable {
   /// The lines, without time and level.
   public final List<String> lines = new CopyOnWriteArrayList<>();
 
+  /// The exceptions that were logged with them.
+  public final List<Throwable> causes = new CopyOnWriteArrayList<>();
+
   private final Logger logger;
 
   /// Begins with the next line.
@@ -23,6 +26,9 @@ public final class CapturedLog extends Handler implements AutoCloseable {
 
   @Override
   public void publish(LogRecord logged) {
+    if (logged.getThrown() != null) {
+      causes.add(logged.getThrown());
+    }
     lines.add(new SimpleFormatter().formatMessage(logged));
   }
 

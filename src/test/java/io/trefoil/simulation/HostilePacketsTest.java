@@ -7,10 +7,13 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
+import io.trefoil.simulation.workload.Clients;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
+import io.trefoil.simulation.world.Violation;
 import io.trefoil.simulation.world.WorldSettings;
 import io.trefoil.wire.RandomMessages;
 import io.trefoil.wire.packet.ClusterKeys;
@@ -77,6 +80,75 @@ final class HostilePacketsTest {
     }
     int all = heard;
     assertTrue(all > PACKETS / 4, () -> "only " + all + " packets were decoded");
+  }
+
+  /// A packet that arrives late or from the wrong node is mostly ignored. Here a damaged copy
+  /// overtakes its original, so it meets the round, transaction or snapshot that waits for it.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void damagedMessagesOfRunningOperationsTripNoAssertion(long seed) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, NODES));
+    var tamperer = new Tamperer(cluster);
+    cluster.world.observe(tamperer);
+    Scenario.TRANSACTIONS
+        .workload(cluster.random)
+        .start(new Clients(cluster.world, cluster.history, Cluster.TIMEOUT_MILLIS));
+
+    cluster.await(
+        Duration.ofDays(1),
+        "enough packets are damaged",
+        () -> {
+          assertTrue(
+              cluster.world.hosts().stream().allMatch(host -> host.machine().isPresent()),
+              () -> cluster + " " + failures(cluster));
+          return tamperer.injected >= PACKETS;
+        });
+  }
+
+  private static List<Violation> failures(Cluster cluster) {
+    return cluster.world.violations().stream()
+        .filter(each -> each.rule().equals("machines keep their own rules"))
+        .toList();
+  }
+
+  private final class Tamperer implements Observer {
+    private final Cluster cluster;
+    private int injected;
+
+    Tamperer(Cluster cluster) {
+      this.cluster = cluster;
+    }
+
+    @Override
+    public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
+      if (effect instanceof Effect.Send<Envelope, Alarm, Write>(Peer to, Envelope real)
+          && (real.message() instanceof Message.OfRegister
+              || real.message() instanceof Message.OfSnapshot)
+          && cluster.random.nextInt(3) == 0
+          && PacketCodec.decode(damaged(real, cluster.random), CLUSTER, packetOpener)
+              instanceof DecodedPacket.Packet decoded) {
+        for (Envelope copy : decoded.envelopes()) {
+          var aimed =
+              new Envelope(
+                  CLUSTER,
+                  real.from(),
+                  real.run(),
+                  to.id(),
+                  real.epoch(),
+                  real.at(),
+                  real.clocks(),
+                  copy.message());
+          var from = new Peer(host.id(), host.address());
+          cluster.world.hosts().stream()
+              .filter(each -> each.id().equals(to.id()))
+              .forEach(
+                  each ->
+                      cluster.world.after(
+                          Duration.ZERO, () -> cluster.world.inject(each, from, aimed)));
+          injected++;
+        }
+      }
+    }
   }
 
   /// Whether a node ended because its identity seemed to be void. An attacker who can read the

@@ -1,5 +1,6 @@
 package io.trefoil.core.admission;
 
+import io.trefoil.core.model.Check;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -110,6 +111,7 @@ public final class FairLimiter<T> {
     private boolean followsRefusal;
     private boolean isLight;
     private boolean hasBegun;
+    private boolean isClosed;
     private long sinceNanos;
     private int slots;
 
@@ -152,15 +154,18 @@ public final class FairLimiter<T> {
 
     /// Lets work that has begun hold its slots again, even beyond the limit.
     public void retake(long nanos) {
+      Check.that(hasBegun && !isClosed, "only running work holds slots");
       if (slots == 0) {
         sinceNanos = nanos;
         hold(weigher.applyAsInt(work));
+        Check.that(slots > 0, "work takes at least one slot");
       }
     }
 
     /// Ends the ticket when its client gets the answer or leaves, even if the work still waits.
     /// Every ticket must be closed.
     public void close(boolean isRefused, long nanos) {
+      isClosed = true;
       release();
       if (connection != null) {
         if (!hasBegun) {
@@ -175,6 +180,7 @@ public final class FairLimiter<T> {
     }
 
     private Ticket begin(long nanos) {
+      Check.that(!hasBegun, "work begins once");
       hasBegun = true;
       retake(nanos);
       return this;
@@ -187,6 +193,7 @@ public final class FairLimiter<T> {
         usedSlots += wanted - slots;
       }
       slots = wanted;
+      Check.that(usedSlots >= 0 && usedLightSlots >= 0, "no more slots are freed than were taken");
     }
   }
 

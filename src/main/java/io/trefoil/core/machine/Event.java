@@ -151,6 +151,10 @@ public sealed interface Event {
   /// does.
   record ReportHeard(NodeId from, ReportMessage message) implements Event {}
 
+  /// A program or the function of a transaction has thrown an exception. It changed nothing, and
+  /// its client is told to look into this node's log.
+  record ProgramFailed(Throwable defect) implements Event {}
+
   /// A packet was rejected.
   ///
   /// @param reason a short word for the metric

@@ -1,5 +1,7 @@
 package io.trefoil.core.machine;
 
+import io.trefoil.core.model.Check;
+
 /// One protocol as a deterministic state machine: an input and the time go in, and effects come
 /// out. A machine does no I/O, reads no clock and starts no thread, so the same code runs in
 /// production and in the simulator (decision 0002). It is not thread-safe; its host calls it for

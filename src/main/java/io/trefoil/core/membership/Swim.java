@@ -1,6 +1,5 @@
 package io.trefoil.core.membership;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
@@ -38,6 +37,7 @@ import io.trefoil.core.membership.state.ClaimSource;
 import io.trefoil.core.membership.state.OwnClaim;
 import io.trefoil.core.membership.state.SwimContext;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;

@@ -4,6 +4,7 @@ import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
@@ -29,6 +30,11 @@ public sealed interface Operation {
       case TransactionStep step -> DecidedWrite.bytesOf(step.writes());
       case Transaction transaction -> transaction.bytes();
     };
+  }
+
+  /// The lane of the batches that carry it to a proposer.
+  default Lane lane() {
+    return Lane.ORDINARY;
   }
 
   /// The kind under which the operation appears in the operation log and the metrics.

@@ -2,6 +2,7 @@ package io.trefoil.core.operation;
 
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.TransactionId;
 import java.util.List;
@@ -13,6 +14,11 @@ public sealed interface TransactionStep extends Operation.Change {
   @Override
   default Condition condition() {
     return new Condition.Always();
+  }
+
+  @Override
+  default Lane lane() {
+    return this instanceof Lock ? Lane.LOCK : Lane.RELEASE;
   }
 
   /// The writes that the step carries.

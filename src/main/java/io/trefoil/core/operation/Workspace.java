@@ -1,6 +1,8 @@
 package io.trefoil.core.operation;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -18,6 +20,7 @@ public final class Workspace {
   private final long wallMillis;
   private final long maxWork;
   private long work;
+  private int writes;
 
   /// @param records a record or tombstone for each key. A key that is written must have its lock
   /// @param wallMillis the cluster's time, in milliseconds since 1970
@@ -48,6 +51,9 @@ public final class Workspace {
   /// @param expiresAtMillis milliseconds since 1970; 0 for never
   public Version put(Key key, Optional<Value> value, long expiresAtMillis) {
     Record before = latest(key);
+    writes++;
+    Check.that(writes <= KeyLock.RESERVED_VERSIONS, "writes stay within the reserved versions");
+    Check.that(missing.isEmpty(), "a run that lacks keys does not write");
     Version version = before.lock().orElseThrow().versionAfter(before.version());
     written.put(
         key,

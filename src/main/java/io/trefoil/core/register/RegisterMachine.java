@@ -2,7 +2,6 @@ package io.trefoil.core.register;
 
 import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.clock.HybridClock;
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -10,6 +9,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;

@@ -1,6 +1,6 @@
 package io.trefoil.core.ring;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 

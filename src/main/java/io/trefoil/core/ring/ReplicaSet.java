@@ -1,6 +1,6 @@
 package io.trefoil.core.ring;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.trefoil.core.snapshot;
 
 import io.trefoil.core.clock.HybridClock;
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.SnapshotId;

@@ -1,6 +1,5 @@
 package io.trefoil.core.stabilization;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
@@ -8,6 +7,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.map.protocol.ReplicaReport;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.pacing.Pacer;

@@ -1,6 +1,5 @@
 package io.trefoil.core.watch;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
@@ -9,6 +8,7 @@ import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.LogHead;

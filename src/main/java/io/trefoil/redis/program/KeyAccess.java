@@ -11,7 +11,4 @@ public interface KeyAccess {
   /// @throws io.trefoil.redis.CommandException if the name is too long, or the client lacks the
   ///   right
   Key locate(KeyName name, boolean toWrite);
-
-  /// Learns of a defect that has made a program fail.
-  default void failed(Throwable defect) {}
 }

@@ -68,9 +68,6 @@ public final class ProgramTransaction implements Operation.Transaction {
     } catch (CommandException forbidden) {
       return new ChangeResult.Kept(
           ProgramCodec.encode(new ProgramAnswer.Failed(forbidden.getMessage())));
-    } catch (RuntimeException | Error defect) {
-      access.failed(defect);
-      throw defect;
     }
   }
 

@@ -14,6 +14,7 @@ import io.trefoil.core.node.Message;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.lua.LuaLibrary;
+import io.trefoil.redis.program.ProgramInterpreter;
 import io.trefoil.runtime.CommandTracker;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.OperationCall;
@@ -77,6 +78,7 @@ public final class NodeVerticle extends AbstractVerticle {
   private int seenReplication;
   private final LogLimit clones = new LogLimit(Duration.ofMinutes(1));
   private final LogLimit refutations = new LogLimit(Duration.ofMinutes(1));
+  private final LogLimit defects = new LogLimit(Duration.ofMinutes(1), 5);
   private CommandTracker commands;
   private WatchHub watches;
   private BroadcastHub broadcasts;
@@ -178,7 +180,7 @@ public final class NodeVerticle extends AbstractVerticle {
         new Node(
             settings,
             recoveredState,
-            new LoggingInterpreter(),
+            new ProgramInterpreter(),
             configuration.rules(),
             random.nextLong());
     NodeMetrics metrics = new NodeMetrics(services.meters(), transport.stats());
@@ -294,6 +296,7 @@ public final class NodeVerticle extends AbstractVerticle {
                     + " names.",
                 configuration.node().cluster(), name, address);
         case Event.CloneRefused(Peer clone) -> cloneRefused(clone);
+        case Event.ProgramFailed(Throwable defect) -> programFailed(defect);
         case Event.Replaced _ -> fail(Readiness.REPLACED);
         case Event.ReplicaServed _,
             Event.Step _,
@@ -319,6 +322,12 @@ public final class NodeVerticle extends AbstractVerticle {
       LOG.warnf(
           "Other nodes said that this node %s. It told them that it runs.",
           state == MemberState.LEFT ? "has left" : "is dead");
+    }
+  }
+
+  private void programFailed(Throwable defect) {
+    if (defects.next().isPresent()) {
+      LOG.error("A transaction or Redis command could not be run, and changed nothing.", defect);
     }
   }
 

@@ -302,6 +302,7 @@ public final class NodeMetrics implements NodeListener {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.OfWatch _,
           Event.OtherVersionKept _,

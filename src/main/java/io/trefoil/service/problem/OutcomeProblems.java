@@ -82,7 +82,8 @@ public final class OutcomeProblems {
       case PROGRAM_FAILED ->
           unchanged(
               ProblemKind.INTERNAL_ERROR,
-              "The node that changes the key could not run the commands; its log says why.");
+              "The request failed because of a defect. The cause is in the log of this node, or"
+                  + " of a replica of the key.");
       case DISK_FULL -> notDone(new Reason.DiskFull(List.of()));
       case TIME_UNKNOWN -> notDone(new Reason.TimeUnknown());
       case RESERVED_KEY ->

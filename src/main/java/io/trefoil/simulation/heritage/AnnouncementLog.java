@@ -68,6 +68,7 @@ final class AnnouncementLog implements Observer {
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.OfWatch _,
           Event.ReplicaDamaged _,

@@ -25,6 +25,7 @@ public final class Invariants {
     world.observe(new SavedSumsAreTrue(world));
     world.observe(new OneRecordPerBallot(world));
     world.observe(new DrawsAreNeverRepeated(world));
+    world.observe(new NoProgramFails(world));
   }
 
   /// Whether no node holds a tombstone any more. This becomes true some time after the cluster came

@@ -18,6 +18,7 @@ import io.trefoil.simulation.world.ScheduledEvent.Completion;
 import io.trefoil.simulation.world.ScheduledEvent.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Executes the events of the queue one by one: passes inputs to the machines and carries out their
 /// effects.
@@ -85,8 +87,10 @@ final class EventLoop {
     queue.add(Math.max(now, nanos), new ScheduledEvent.Errand(work));
   }
 
+  /// Beyond the limit, only the first violation of each rule is kept.
   void violated(String rule, String message) {
-    if (violations.size() < MAX_VIOLATIONS) {
+    if (violations.size() < MAX_VIOLATIONS
+        || violations.stream().noneMatch(each -> each.rule().equals(rule))) {
       violations.add(new Violation(rule, now, message));
     }
   }
@@ -266,7 +270,11 @@ final class EventLoop {
     try {
       host.machine.on(input, host.now(now), host.sink);
     } catch (RuntimeException broken) {
-      String where = broken.getStackTrace().length > 0 ? " at " + broken.getStackTrace()[0] : "";
+      String where =
+          Arrays.stream(broken.getStackTrace())
+              .limit(4)
+              .map(frame -> "\n  at " + frame)
+              .collect(Collectors.joining());
       violated("machines keep their own rules", host + " on " + input + ": " + broken + where);
       crash(host);
     }

@@ -1,5 +1,7 @@
 package io.trefoil.transport.stream;
 
+import io.trefoil.core.model.Check;
+
 /// A limit in bytes that several send queues share. Not thread-safe: use it on one event loop.
 public final class MemoryBudget {
 
@@ -21,6 +23,7 @@ public final class MemoryBudget {
 
   /// Gives back what was taken.
   public void release(long bytes) {
+    Check.that(bytes <= usedBytes, "no more memory is given back than was taken");
     usedBytes -= bytes;
   }
 }

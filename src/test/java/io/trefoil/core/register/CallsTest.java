@@ -3,8 +3,11 @@ package io.trefoil.core.register;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
@@ -80,6 +83,12 @@ class CallsTest extends RegisterScript {
             "Done"),
         words(asked));
     assertEquals("2", read(1, 2));
+    assertEquals(2, network.events.stream().filter(Event.ProgramFailed.class::isInstance).count());
+  }
+
+  @Test
+  void aBrokenInvariantInAProgramStopsTheNode() {
+    assertThrows(Check.Broken.class, () -> ask(call("break", 0), ALL));
   }
 
   @Test

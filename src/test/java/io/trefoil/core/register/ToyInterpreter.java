@@ -2,6 +2,7 @@ package io.trefoil.core.register;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
@@ -39,6 +40,10 @@ final class ToyInterpreter implements Interpreter {
               new Operation.Update.To(Optional.of(Value.of(new byte[(int) number])), 0, reply);
           case "delete" -> new Operation.Update.To(Optional.empty(), 0, reply);
           case "keep" -> new Operation.Update.Keep(reply.get());
+          case "break" -> {
+            Check.that(false, "an invariant");
+            yield null;
+          }
           case "recurse" -> throw new StackOverflowError();
           default -> throw new IllegalArgumentException(words[0]);
         };

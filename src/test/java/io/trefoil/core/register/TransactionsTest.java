@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
@@ -24,12 +27,14 @@ import io.trefoil.simulation.history.ClientCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactions together with failures, expiry, full disks, retries and their limits.
@@ -260,5 +265,34 @@ class TransactionsTest extends TransactionScript {
 
     long waited = network.now().millis() - since;
     assertTrue(waited < 1_000, waited + " ms");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RELEASE", "LOCK"})
+  void aForgedBatchInAnotherLaneDoesNotPassALock(Lane lane) {
+    Held held = freezeAt(step(Commit.class, A), transfer(5), 3);
+    long now = network.now().wallMillis();
+    var forged =
+        new RegisterMessage.Submit(
+            B, 1, now, 1_000, now + 1_000, List.of(put("forged")), false, lane);
+
+    network.site(0).take(new Input.Heard<>(network.site(4).peer(), forged));
+    network.settle();
+
+    assertTrue(records(B).allMatch(record -> record.value().isEmpty()));
+    committed(release(held, ALL));
+  }
+
+  @Test
+  void transactionsMayUseAllVersionsThatALockReservesButNoMore() {
+    Request[] most =
+        Collections.nCopies(KeyLock.RESERVED_VERSIONS, add(A, 1)).toArray(Request[]::new);
+    network.ask(3, transaction(most));
+    network.ask(3, transaction(most));
+    committed(ask(transaction(add(A, 1)), ALL));
+
+    var tooMany = new OperationList(Collections.nCopies(most.length + 1, add(A, 1)));
+    assertEquals(TOO_LARGE, ask(Request.of(tooMany), ALL));
+    assertEquals(List.of("2001", ABSENT), balances(ALL));
   }
 }

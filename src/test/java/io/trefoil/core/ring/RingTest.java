@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -19,12 +20,14 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Done;
 import io.trefoil.core.operation.Outcome.Found;
 import io.trefoil.core.operation.Outcome.NotDone;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Outcome.Refused;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.runtime.CapturedLog;
@@ -73,6 +76,25 @@ class NodeVerticleTest {
       }
       assertInstanceOf(
           Refused.class, cluster.insist("b", new Put(APPLE, RED, new Condition.Absent())));
+      assertEquals(List.of(), cluster.broken);
+    }
+  }
+
+  @Test
+  void aDefectInATransactionReachesTheLogAndChangesNothing() throws Exception {
+    try (TestCluster cluster = new TestCluster(Engine.MEMORY, folder, "a");
+        var log = new CapturedLog(NodeVerticle.class)) {
+      cluster.startAll();
+      var defective =
+          new OperationList(
+              List.of(Request.of(put(RED)), Request.of(new Operation.Inspect(APPLE))));
+
+      assertEquals(
+          new Outcome.Invalid(ChangeResult.Cause.PROGRAM_FAILED), cluster.insist("a", defective));
+
+      assertTrue(
+          log.causes.toString().contains("not allowed in a transaction"), log.lines::toString);
+      assertEquals(Optional.empty(), ((Found) cluster.insist("a", get())).record());
       assertEquals(List.of(), cluster.broken);
     }
   }

@@ -1,7 +1,6 @@
 package io.trefoil.simulation.lab;
 
 import io.trefoil.core.clock.ClockReading;
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
@@ -17,6 +16,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;

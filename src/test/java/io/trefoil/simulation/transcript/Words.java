@@ -56,6 +56,7 @@ final class Words {
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.DiskOutdated _,
           Event.IdentityVoid _,

@@ -1,6 +1,6 @@
 package io.trefoil.core.map.protocol;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;

@@ -1,6 +1,6 @@
 package io.trefoil.core.map.protocol;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import java.time.Duration;
 
 /// The operator's settings for changes of the map.

@@ -2,6 +2,7 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.admission.AdaptiveLimit;
 import io.trefoil.core.admission.FairLimiter;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -303,6 +304,7 @@ public final class Admission {
 
   private void countWaiting(Call call, int change) {
     waiting += change;
+    Check.that(waiting >= 0, "an operation leaves the queue once");
     call.source.waiting(change);
   }
 

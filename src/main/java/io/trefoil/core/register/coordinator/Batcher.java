@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
@@ -119,7 +120,8 @@ public final class Batcher {
     long fromMillis = Math.max(horizonMillis, clock.wallMillis(turn.now()));
     var batch = new KeyBatch(clock.number(), waiting, fromMillis, turn.now());
     batch.bytes += valueBytes;
-    byKey.get(batch.lane).put(batch.topic.key(), batch);
+    KeyBatch other = byKey.get(batch.lane).put(batch.topic.key(), batch);
+    Check.that(other == null, "a key has one batch in flight in each lane");
     byNumber.put(batch.number, batch);
     chooseProposer(batch, turn);
     send(batch, turn);
@@ -350,7 +352,8 @@ public final class Batcher {
 
   /// Ends a batch, and starts the key's next batch if operations are waiting.
   private void end(KeyBatch batch, int valueBytes, RegisterTurn turn) {
-    byKey.get(batch.lane).remove(batch.topic.key());
+    KeyBatch inFlight = byKey.get(batch.lane).remove(batch.topic.key());
+    Check.that(inFlight == batch, "a batch ends once");
     byNumber.remove(batch.number);
     turn.cancel(new RegisterAlarm.BatchDue(batch.number));
     if (!batch.waiting.isEmpty()) {

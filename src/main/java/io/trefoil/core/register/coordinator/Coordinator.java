@@ -1,8 +1,8 @@
 package io.trefoil.core.register.coordinator;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;

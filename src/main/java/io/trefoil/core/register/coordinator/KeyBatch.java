@@ -1,6 +1,7 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
@@ -81,6 +82,7 @@ final class KeyBatch {
       OpenOperation next = waiting.remove();
       operations.add(next);
       if (next.isChange()) {
+        Check.that(!next.mayBeApplied, "a change that may be applied gets no second batch");
         changes.add(next);
         bytes += next.request.bytes();
         untilMillis =

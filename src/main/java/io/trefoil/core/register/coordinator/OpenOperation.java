@@ -54,10 +54,7 @@ public final class OpenOperation {
   }
 
   Lane lane() {
-    if (request.operation() instanceof TransactionStep step) {
-      return step instanceof TransactionStep.Lock ? Lane.LOCK : Lane.RELEASE;
-    }
-    return Lane.ORDINARY;
+    return request.operation().lane();
   }
 
   /// Whether the proposer's answer must contain the key's record.

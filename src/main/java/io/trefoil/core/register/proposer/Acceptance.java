@@ -1,6 +1,7 @@
 package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
@@ -87,6 +88,7 @@ final class Acceptance extends RoundTrip {
   /// @param mayContinue is asked at every answer and every timeout
   /// @param ended runs once, when the voters are no longer asked
   void lingerWhile(BooleanSupplier mayContinue, Runnable ended) {
+    Check.that(isChosen(), "only a chosen proposal lingers");
     mayLinger = mayContinue;
     lingered = ended;
   }
@@ -189,6 +191,7 @@ final class Acceptance extends RoundTrip {
   }
 
   private void settle(Holders holders, Collection<NodeId> voters, RegisterTurn turn) {
+    Check.that(tally.isQuorum(), "only a chosen ballot is settled");
     var settled = new Settled(topic.key(), topic.partition(), proposal.ballot());
     context.settler().add(holders, voters, settled, turn);
   }

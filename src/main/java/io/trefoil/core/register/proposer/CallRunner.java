@@ -1,12 +1,12 @@
 package io.trefoil.core.register.proposer;
 
-import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult.Cause;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Update;
+import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Optional;
 
@@ -24,15 +24,15 @@ final class CallRunner {
 
   private final ProposerContext context;
   private final ReplicaSet voters;
-  private final Now now;
+  private final RegisterTurn turn;
   private final long maxWork;
   private long work;
   private long longWork;
 
-  CallRunner(ProposerContext context, ReplicaSet voters, boolean mayRunLong, Now now) {
+  CallRunner(ProposerContext context, ReplicaSet voters, boolean mayRunLong, RegisterTurn turn) {
     this.context = context;
     this.voters = voters;
-    this.now = now;
+    this.turn = turn;
     this.maxWork = mayRunLong ? Long.MAX_VALUE : SlowLane.QUICK_WORK;
   }
 
@@ -51,9 +51,9 @@ final class CallRunner {
     if (work >= SlowLane.SLICE_WORK) {
       return Optional.empty();
     }
-    Optional<Update> update = runAt(context.clock().wallMillis(now), call, current);
+    Optional<Update> update = runAt(context.clock().wallMillis(turn.now()), call, current);
     if (update.isPresent()
-        && context.trips().lacksTime(now)
+        && context.trips().lacksTime(turn.now())
         && !update.equals(runAt(EARLIEST_MILLIS, call, current))) {
       return Optional.of(new Update.Impossible(Cause.TIME_UNKNOWN));
     }
@@ -64,7 +64,8 @@ final class CallRunner {
     Interpreter.Execution run;
     try {
       run = context.interpreter().run(call.program(), current, wallMillis, maxWork);
-    } catch (RuntimeException | StackOverflowError | LinkageError _) {
+    } catch (RuntimeException | StackOverflowError | LinkageError defect) {
+      turn.programFailed(defect);
       run =
           new Interpreter.Execution(
               new Update.Impossible(Cause.PROGRAM_FAILED), SlowLane.QUICK_WORK);

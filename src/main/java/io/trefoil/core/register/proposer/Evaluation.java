@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
@@ -196,6 +197,7 @@ final class Evaluation {
   }
 
   private ChangeResult update(Operation.Update update) {
+    Check.that(!context.trips().mustWaitFor(record), "no ordinary change is applied under a lock");
     return update.result(
         (value, expiresAtMillis) -> write(nextVersion(record), value, expiresAtMillis, record));
   }
@@ -206,6 +208,8 @@ final class Evaluation {
   }
 
   private ChangeResult lock(TransactionStep.Lock request) {
+    Check.that(record.lock().isEmpty(), "a key has one lock at a time");
+    Check.that(!record.mustExpireAt(wallMillis), "an expired value is not locked");
     var lock = new KeyLock(request.owner(), nextVersion(record), request.primary(), List.of());
     ballot = ballot.withStep(ballot.step() + KeyLock.RESERVED_VERSIONS);
     record = record.withLock(Optional.of(lock));
@@ -322,6 +326,7 @@ final class Evaluation {
 
   /// A proposal needs a ballot of its own, so a round without a write takes one step, too.
   private void finish() {
+    Check.that(proposal == null, "an evaluation makes one proposal");
     ballot = ballot.above(current.promised()) ? ballot : ballot.next(wallMillis);
     var dedupState =
         new DedupState(
@@ -364,6 +369,7 @@ final class Evaluation {
   /// @param acknowledgements how many voters have accepted the proposal
   /// @return empty if the coordinator has gone on to a later batch, and expects no answer
   Optional<RegisterMessage> answer(Submission submission, int acknowledgements) {
+    Check.that(!postponed.contains(submission), "a postponed batch gets no answer");
     Submit batch = submission.batch();
     Optional<Receipt> receipt =
         receipts.lastOf(submission).filter(last -> last.batch() >= batch.number());

@@ -1,6 +1,7 @@
 package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
@@ -137,6 +138,7 @@ final class KeyQueue implements SlowLane.Waiter {
   /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
   /// that one. If the batch is here already, its coordinator is told to keep waiting.
   void add(Submission submission, RegisterTurn turn) {
+    Check.that(state != State.RETIRED, "a retired queue gets no work");
     Submission before = batches.get(submission.sender());
     if (before != null && before.batch().number() >= submission.batch().number()) {
       turn.send(
@@ -205,6 +207,8 @@ final class KeyQueue implements SlowLane.Waiter {
 
   /// A round or a backoff is over.
   void resume(RegisterTurn turn) {
+    Check.that(
+        state == State.RUNNING || state == State.BACKING_OFF, "a round or backoff ends once");
     state = State.READY;
     attempt = null;
     proceed(turn);
@@ -248,6 +252,7 @@ final class KeyQueue implements SlowLane.Waiter {
     } else if (failuresInARow == 0 && !(offloader.offloaded().isEmpty() && releases.isEmpty())) {
       begin(batchWork(Proposer.backgroundDeadline(turn)), turn); // It only tidies the dedup state.
     } else if (!offloader.isWriting()) {
+      Check.that(batches.isEmpty() && endings.isEmpty(), "nobody waits for a retired queue");
       state = State.RETIRED;
       lane.leave(turn);
       shared.emptied().accept(key);
@@ -298,6 +303,7 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   private void begin(RoundWork work, RegisterTurn turn) {
+    Check.that(state == State.READY, "a key has one round at a time");
     state = State.RUNNING;
     lastWasRepair = work.isRepair();
     attempt = new Attempt(work, work.isRepair() ? repair : Optional.empty());
@@ -402,7 +408,7 @@ final class KeyQueue implements SlowLane.Waiter {
     private Evaluation evaluate(Register current, List<StoredOutcome> recalled, RegisterTurn turn) {
       ReplicaSet voters = context.trips().voters(partition);
       mayRunLong |= lane.mayRunLong();
-      var calls = new CallRunner(context, voters, mayRunLong, turn.now());
+      var calls = new CallRunner(context, voters, mayRunLong, turn);
       var evaluation = new Evaluation(context, work, current, calls, turn.now());
       if (work.isRepair()) {
         evaluation.repair();
@@ -426,6 +432,7 @@ final class KeyQueue implements SlowLane.Waiter {
     }
 
     private void ended(PaxosRound.Result result, RegisterTurn turn) {
+      Check.that(attempt == this, "a round reports one result");
       shared.valueMemory().giveBack(heldBytes);
       switch (result) {
         case PaxosRound.Result.Chosen(var evaluation, var acceptance) ->

@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
@@ -143,6 +144,9 @@ final class PaxosRound {
         (id, location) -> new Prepare(id, location, ballot, mayBeAhead),
         (promises, later) -> {
           isFirstWrite = !promises.isQuorum();
+          Check.that(
+              !isFirstWrite || (promises.isEmptyKey() && Quorum.isMetByAnyTwo(promises.voters())),
+              "only the first write of a key goes on without a quorum of promises");
           recall(promises.newestState(ballot), later);
         },
         turn);
@@ -225,13 +229,17 @@ final class PaxosRound {
 
   /// Phase 2: asks the voters to accept the next state.
   private void accept(Evaluation evaluation, RegisterTurn turn) {
-    proposal = Optional.of(evaluation.proposal());
-    term.proposed(evaluation.proposal().ballot());
+    Proposal next = evaluation.proposal();
+    Check.that(proposal.isEmpty(), "a round proposes once");
+    Check.that(
+        next.ballot().sharesTermWith(state.promised()), "a proposal is in the promised term");
+    Check.that(next.ballot().node().equals(context.self()), "a node proposes only its own ballots");
+    proposal = Optional.of(next);
+    term.proposed(next.ballot());
     var listener =
         new Acceptance.Listener(
             (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
             this::failed);
-    Proposal next = evaluation.proposal();
     ask(new Acceptance(context, work.topic(), term, next, modeFor(next.record()), listener), turn);
   }
 

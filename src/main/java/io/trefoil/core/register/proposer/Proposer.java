@@ -3,6 +3,7 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -65,7 +66,14 @@ public final class Proposer {
             new SlowLane(),
             new LockMonitor(context),
             new Term.Ended(),
-            queues::remove);
+            this::forget);
+  }
+
+  private void forget(Key key) {
+    queues.remove(key);
+    Check.that(
+        !queues.isEmpty() || (shared.batchMemory().isUnused() && shared.valueMemory().isUnused()),
+        "a proposer without work holds no memory");
   }
 
   /// Notes when the process started. Call this before anything else.
@@ -76,7 +84,7 @@ public final class Proposer {
   /// Takes a batch from another node. It is answered with `Applied` when a round has been chosen.
   /// It is answered with `Declined` at once if its first client has given up already, if the memory
   /// for batches is used up, or if this node lacks a map, a lease, or the time for an expiry. The
-  /// coordinator then tries the next proposer.
+  /// coordinator then tries the next proposer. A malformed batch is declined too.
   ///
   /// The time that the batch spent on its way is subtracted from its timeouts. Otherwise a batch
   /// that lay in the socket of a frozen node would be applied long after its clients were told that
@@ -99,6 +107,7 @@ public final class Proposer {
             : batch.changes().getFirst().timeoutMillis();
     boolean canServe =
         elapsedMillis < firstTimeoutMillis
+            && batch.isInItsLane()
             && !shared.batchMemory().isUsedUp()
             && !lacksTimeFor(batch, arrival);
     Optional<KeyQueue> queue = canServe ? queueOf(batch.key()) : Optional.empty();

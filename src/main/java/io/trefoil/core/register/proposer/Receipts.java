@@ -3,6 +3,7 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
@@ -55,6 +56,7 @@ final class Receipts {
     Submit batch = submission.batch();
     Optional<Receipt> last = lastOf(submission);
     long untilMillis = Math.max(batch.untilMillis(), last.map(Receipt::untilMillis).orElse(0L));
+    Check.that(last.isEmpty() || last.get().batch() < batch.number(), "a batch is applied once");
     last.ifPresent(receipts::remove);
     receipts.add(
         new Receipt(

@@ -131,6 +131,17 @@ public sealed interface RegisterMessage {
           key, number, sentMillis, Request.DEFAULT_TIMEOUT_MILLIS, 0, List.of(), false);
     }
 
+    /// Whether all changes belong to the batch's lane. Only a damaged or forged batch has others,
+    /// which could pass a lock.
+    public boolean isInItsLane() {
+      for (Request change : changes) {
+        if (change.operation().lane() != lane) {
+          return false;
+        }
+      }
+      return true;
+    }
+
     /// Whether this batch was made by [#release].
     public boolean isRelease() {
       return !hasChanges() && !hasReads;

@@ -2,6 +2,7 @@ package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Value;
@@ -145,6 +146,7 @@ public abstract class RoundTrip {
   /// Asks the voters that were left out, and starts a new timeout for them. This counts as a
   /// repetition.
   protected final void askOthers(RegisterTurn turn) {
+    Check.that(trips.isOpen(this), "a closed round trip asks nobody");
     List<NodeId> others = takeLeftOut();
     if (!others.isEmpty()) {
       repeats++;
@@ -155,6 +157,7 @@ public abstract class RoundTrip {
 
   /// Asks one voter that was left out. The running timeout stays.
   protected final void askAlso(NodeId voter, RegisterTurn turn) {
+    Check.that(!asked.contains(voter), "the voter was left out");
     asked = Stream.concat(asked.stream(), Stream.of(voter)).toList();
     send(List.of(voter), turn);
   }
@@ -217,6 +220,7 @@ public abstract class RoundTrip {
     Ask question =
         question(id, new KeyLocation(topic.key, topic.partition, tally.voters().epoch()));
     for (NodeId voter : voters) {
+      Check.that(mayAsk(voter), "a voter that must wait is not asked");
       if (topic.client.isPresent()) {
         turn.announce(
             new Event.VoterAsked(topic.client.getAsLong(), id.round(), voter, Event.Question.READ));

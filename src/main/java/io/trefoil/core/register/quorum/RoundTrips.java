@@ -4,6 +4,7 @@ import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -172,7 +173,8 @@ public final class RoundTrips {
   }
 
   void remove(RoundTrip trip) {
-    open.remove(trip.id.operation());
+    RoundTrip removed = open.remove(trip.id.operation());
+    Check.that(removed == trip, "a round trip is closed once");
   }
 
   boolean isOpen(RoundTrip trip) {

@@ -1,6 +1,7 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
@@ -39,6 +40,7 @@ public final class Tally {
 
   /// Counts an answer. A voter that granted once has granted, whatever it says to a repetition.
   public void add(NodeId voter, Answer answer) {
+    Check.that(voters.contains(voter), "only the answers of voters count");
     switch (answer) {
       case RegisterMessage.Reported _, RegisterMessage.Promised _, Accepted _, Recalled _ -> {
         granted.put(voter, answer);

@@ -2,6 +2,7 @@ package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.admission.AdaptiveLimit;
 import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.RoundId;
 import java.time.Duration;
@@ -97,6 +98,8 @@ final class VoterWindows {
       meanNanos += (took - meanNanos) / 8;
       limit.observe(question.weight, (long) (took / allowance), HEADROOM * used >= limit.get());
       used -= question.weight;
+      Check.that(
+          open.isEmpty() ? used == 0 : used >= open.size(), "a window counts its open questions");
     }
   }
 

@@ -1,6 +1,6 @@
 package io.trefoil.core.register.replica;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package io.trefoil.core.register.replica;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;

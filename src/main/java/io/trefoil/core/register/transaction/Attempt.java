@@ -3,6 +3,7 @@ package io.trefoil.core.register.transaction;
 import io.trefoil.core.admission.AdaptiveLimit;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
@@ -62,6 +63,9 @@ final class Attempt {
   /// False once the attempt has given up, or has begun to commit.
   private boolean isLocking = true;
 
+  /// True from the moment at which the commit is sent, unless it is known to have failed.
+  private boolean mayBeCommitted;
+
   /// The five steps above are one task, and each release after [#giveUp] is another.
   private int openTasks = 1;
 
@@ -92,6 +96,8 @@ final class Attempt {
 
   private void lock(Key key, Consumer<RegisterTurn> done, RegisterTurn turn) {
     Optional<LockId> primary = locks.isEmpty() ? Optional.empty() : Optional.of(locks.getFirst());
+    Check.that(isLocking, "no lock is requested after the commit or a release");
+    Check.that(primary.isPresent() || lockRequests.isEmpty(), "the primary lock is taken first");
     var request = new TransactionStep.Lock(key, id, primary, group.idempotenciesAt(key));
     RoundTrip.Topic topic = steps.topic(key, TransactionSteps.ownDeadline(turn), trace);
     lockRequests.add(
@@ -188,13 +194,17 @@ final class Attempt {
   /// Even results without a write need the commit, which proves that the locks were held. If no
   /// other key is written, the release of the primary lock serves as the commit.
   private void commit(RegisterTurn turn) {
+    Check.that(!mayBeCommitted, "an attempt commits once");
+    Check.that(lockRequests.isEmpty(), "all lock requests end before the commit");
     Optional<Deadline> deadline = decision.deadline();
     if (!isLocking || deadline.isEmpty()) {
       giveUp(turn);
       taskEnded(turn);
       return;
     }
+    Check.that(locks.size() == group.keys.size(), "a commit has the locks of all its keys");
     isLocking = false;
+    mayBeCommitted = true;
     LockId primary = locks.getFirst();
     List<DecidedWrite> writes =
         locks.stream().map(decision::writeOf).filter(DecidedWrite::hasEffect).toList();
@@ -242,11 +252,13 @@ final class Attempt {
 
   private void committed(
       TransactionSteps.Step proof, List<DecidedWrite> stored, RegisterTurn turn) {
+    Check.that(mayBeCommitted, "clients get their results only after a commit");
     decision.committed(proof.acknowledgements(), turn);
     steps.complete(locks.getFirst(), stored, locks, this::taskEnded, turn);
   }
 
   private void aborted(RegisterTurn turn) {
+    mayBeCommitted = false;
     decision.aborted();
     releaseUnchanged(turn);
     taskEnded(turn);
@@ -263,6 +275,8 @@ final class Attempt {
   }
 
   private void releaseUnchanged(RegisterTurn turn) {
+    Check.that(!mayBeCommitted, "locks are kept while their writes may be committed");
+    Check.that(openTasks > 0, "an attempt that has ended starts no task");
     openTasks++;
     steps.release(
         locks.stream().map(DecidedWrite::nothing).toList(), (_, later) -> taskEnded(later), turn);
@@ -270,7 +284,9 @@ final class Attempt {
   }
 
   private void taskEnded(RegisterTurn turn) {
+    Check.that(openTasks > 0, "each task of an attempt ends once");
     if (--openTasks == 0) {
+      Check.that(mayBeCommitted || locks.isEmpty(), "an aborted attempt releases all its locks");
       ended.accept(turn);
     }
   }

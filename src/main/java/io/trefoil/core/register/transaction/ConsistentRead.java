@@ -4,6 +4,7 @@ import io.trefoil.core.admission.AdaptiveLimit;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
@@ -64,6 +65,7 @@ final class ConsistentRead {
 
   /// Starts a pass.
   void begin(RegisterTurn turn) {
+    Check.that(!transaction.function.mayWrite(), "a transaction that may write takes locks");
     passes++;
     unchangedKeys = 0;
     bytes = 0;
@@ -77,6 +79,7 @@ final class ConsistentRead {
       return;
     }
     if (unchangedKeys == transaction.keys().size()) {
+      Check.that(records.size() == unchangedKeys, "the last pass has confirmed every record");
       new FunctionRun(
               steps,
               transaction,

@@ -2,6 +2,7 @@ package io.trefoil.core.register.transaction;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.LockId;
@@ -49,6 +50,8 @@ final class Decision {
 
   /// Adds a locked key.
   void read(Key key, Record record, List<StoredOutcome> outcomes) {
+    Check.that(record.lock().isPresent(), "a decision builds on locked records");
+    Check.that(!records.containsKey(key), "an attempt locks each key once");
     records.put(key, record);
     recalled.put(key, outcomes);
     readBytes += record.valueBytes();
@@ -123,6 +126,11 @@ final class Decision {
   }
 
   private void include(OpenTransaction transaction, ChangeResult result, Workspace workspace) {
+    Check.that(!results.containsKey(transaction), "a transaction is in a decision once");
+    Check.that(
+        workspace.missing().isEmpty() || !result.isSuccess(),
+        "a transaction succeeds only if it had all its keys");
+    Check.that(workspace.work() <= workspace.maxWork(), "a run that was cut short is discarded");
     results.put(transaction, result);
     records.putAll(workspace.written());
     written.addAll(workspace.written().keySet());

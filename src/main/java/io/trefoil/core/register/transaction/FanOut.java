@@ -1,5 +1,6 @@
 package io.trefoil.core.register.transaction;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.util.Collection;
@@ -33,8 +34,9 @@ final class FanOut<T> {
 
   void run(RegisterTurn turn) {
     while (running < Coordinator.KEYS_AT_ONCE && items.hasNext() && isWanted.getAsBoolean()) {
-      running++;
+      int begun = ++running;
       task.begin(items.next(), this::done, turn);
+      Check.that(running == begun, "a task does not end while it begins");
     }
     if (running == 0) {
       ended.accept(turn);
@@ -42,6 +44,7 @@ final class FanOut<T> {
   }
 
   private void done(RegisterTurn turn) {
+    Check.that(running > 0, "each task ends once");
     running--;
     run(turn);
   }

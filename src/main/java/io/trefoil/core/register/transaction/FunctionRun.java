@@ -62,7 +62,7 @@ final class FunctionRun implements SlowLane.Waiter {
     var workspace =
         new Workspace(
             records, wallMillis, place.mayRunLong() ? Long.MAX_VALUE : SlowLane.QUICK_WORK);
-    ChangeResult result = run(workspace);
+    ChangeResult result = run(workspace, turn);
     if (workspace.work() > workspace.maxWork() && hasClients(turn.now())) {
       place.join(true, turn);
       return;
@@ -73,10 +73,11 @@ final class FunctionRun implements SlowLane.Waiter {
     steps.later(later -> then.accept(new Result(workspace, fits ? result : TOO_LARGE), later));
   }
 
-  private ChangeResult run(Workspace workspace) {
+  private ChangeResult run(Workspace workspace, RegisterTurn turn) {
     try {
       return transaction.function.run(workspace);
-    } catch (RuntimeException | StackOverflowError | LinkageError _) {
+    } catch (RuntimeException | StackOverflowError | LinkageError defect) {
+      turn.programFailed(defect);
       return new ChangeResult.Invalid(ChangeResult.Cause.PROGRAM_FAILED);
     }
   }

@@ -1,6 +1,8 @@
 package io.trefoil.core.register.transaction;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.operation.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,6 +76,8 @@ final class TransactionGroup {
     keys.addAll(next.keys());
     size += next.size();
     bytes += next.function.bytes();
+    Check.that(
+        size <= KeyLock.RESERVED_VERSIONS, "a lock has a version for each write of its group");
   }
 
   boolean needsValue(Key key) {

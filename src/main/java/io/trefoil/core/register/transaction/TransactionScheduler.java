@@ -1,5 +1,6 @@
 package io.trefoil.core.register.transaction;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.TransactionId;
@@ -91,6 +92,7 @@ public final class TransactionScheduler {
   }
 
   private void queue(OpenTransaction transaction) {
+    Check.that(!transaction.operation.mayBeApplied, "only a transaction without effect runs again");
     waiting.put(transaction.number, transaction);
     wanted.addAll(transaction.keys());
     transaction.operation.setAsideWhile(() -> true);
@@ -102,6 +104,7 @@ public final class TransactionScheduler {
             group.members.getFirst().sinceMillis, context.self(), context.clock().number());
     var attempt =
         new Attempt(steps, id, group, more -> claim(group, more), later -> ended(id, group, later));
+    Check.that(Collections.disjoint(taken, group.keys), "a key belongs to one attempt of a node");
     attempts.put(id, attempt);
     taken.addAll(group.keys);
     for (OpenTransaction each : group.members) {
@@ -129,6 +132,7 @@ public final class TransactionScheduler {
   private void ended(TransactionId id, TransactionGroup group, RegisterTurn turn) {
     attempts.remove(id);
     group.keys.forEach(taken::remove);
+    Check.that(!attempts.isEmpty() || taken.isEmpty(), "attempts give all their keys back");
     for (OpenTransaction each : group.members) {
       if (!each.isAnswered() && canRun(each, turn)) {
         queue(each);

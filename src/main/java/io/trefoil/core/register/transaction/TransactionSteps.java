@@ -1,6 +1,7 @@
 package io.trefoil.core.register.transaction;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.LockId;
@@ -134,6 +135,7 @@ public final class TransactionSteps {
             operation,
             topic,
             (outcome, _) -> {
+              Check.that(step.outcome == null, "a step has one outcome");
               step.outcome = outcome;
               later(next -> then.accept(step, next));
             },

@@ -4,6 +4,7 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
@@ -118,6 +119,7 @@ public final class PartHolder {
             number,
             clock.wallMillis(turn.now()),
             List.copyOf(replicas.damaged()));
+    Check.that(!parts.containsKey(number), "each part has a number of its own");
     parts.put(number, new Part(owner, question, answer));
     pauseBeganNanos = pausing.isEmpty() ? turn.nanos() : pauseBeganNanos;
     pausing.add(number);
@@ -159,6 +161,7 @@ public final class PartHolder {
   }
 
   private void lease(long number, SnapshotTurn turn) {
+    Check.that(parts.containsKey(number), "only a frozen part is kept");
     endPause(number, turn);
     turn.wake(new SnapshotAlarm.HolderDue(number), SnapshotTimes.LEASE);
   }
@@ -182,6 +185,7 @@ public final class PartHolder {
   private void discardIfUnused(long number, SnapshotTurn turn) {
     if (!parts.containsKey(number)
         && scans.values().stream().noneMatch(scan -> scan.part() == number)) {
+      Check.that(!pausing.contains(number), "no pause outlasts its part");
       turn.persist(NOBODY_WAITS, new SnapshotWrite.Discard(number));
     }
   }

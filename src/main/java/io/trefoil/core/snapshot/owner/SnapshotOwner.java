@@ -1,6 +1,7 @@
 package io.trefoil.core.snapshot.owner;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.SnapshotId;
@@ -102,6 +103,11 @@ public final class SnapshotOwner {
   }
 
   private void enter(Phase phase, Owned snapshot, Collection<NodeId> nodes, SnapshotTurn turn) {
+    Check.that(
+        phase.compareTo(snapshot.phase) >= 0, "a snapshot never returns to an earlier phase");
+    Check.that(
+        phase != Phase.OPEN || (snapshot.phase == Phase.CONFIRMING && snapshot.awaited.isEmpty()),
+        "a snapshot opens only when all holders have confirmed their pause");
     snapshot.phase = phase;
     snapshot.sinceNanos = turn.nanos();
     snapshot.awaited.clear();
@@ -130,7 +136,8 @@ public final class SnapshotOwner {
   public void paused(Peer from, Paused answer, SnapshotTurn turn) {
     Owned snapshot = snapshots.get(answer.number());
     if (takeAwaited(snapshot, Phase.PAUSING, from.id())) {
-      snapshot.plan.holders.put(from.id(), answer);
+      Paused earlier = snapshot.plan.holders.put(from.id(), answer);
+      Check.that(earlier == null, "the part of a holder is never replaced");
       advance(snapshot, turn);
     } else if (snapshot == null || !answer.equals(snapshot.plan.holders.get(from.id()))) {
       turn.send(from, new Drop(answer.number(), answer.part()));

@@ -1,6 +1,7 @@
 package io.trefoil.core.snapshot.owner;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.ring.Quorum;
@@ -62,6 +63,7 @@ final class SnapshotPlan {
         quorum.add(node);
       }
     }
+    Check.that(isEnough(partition, quorum), "a partition is read from a quorum of parts");
     return quorum.stream().map(node -> new SnapshotPart(node, holders.get(node).part())).toList();
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.core.snapshot.reader;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
@@ -112,6 +113,7 @@ final class PageBuilder {
 
   private void add(Key key, Record record) {
     Merged source = fetched.orElseThrow();
+    Check.that(key.equals(source.records().firstKey()), "a page skips no record");
     source.records().remove(key);
     rest = rest.behind(key);
     if (record.visibleAt(source.wallMillis()) && !HiddenKeys.contains(key)) {

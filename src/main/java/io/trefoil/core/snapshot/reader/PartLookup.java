@@ -1,5 +1,6 @@
 package io.trefoil.core.snapshot.reader;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
@@ -78,6 +79,7 @@ final class PartLookup {
 
   /// Merges the answers up to the end of the shortest one.
   Merged merge() {
+    Check.that(questions().isEmpty(), "records are merged only when all parts have answered");
     Optional<Key> end =
         answers.values().stream().flatMap(answer -> answer.end().stream()).min(Key::compareTo);
     NavigableMap<Key, Record> records = new TreeMap<>();

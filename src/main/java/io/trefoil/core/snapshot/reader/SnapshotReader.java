@@ -1,6 +1,7 @@
 package io.trefoil.core.snapshot.reader;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
@@ -121,7 +122,8 @@ public final class SnapshotReader {
   }
 
   private void end(PartLookup lookup, SnapshotTurn turn) {
-    lookups.remove(lookup.number);
+    PartLookup removed = lookups.remove(lookup.number);
+    Check.that(removed == lookup, "a lookup ends once");
     turn.cancel(new SnapshotAlarm.ReaderDue(lookup.number));
   }
 }

@@ -1,7 +1,7 @@
 package io.trefoil.core.stabilization.client;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;

@@ -1,7 +1,7 @@
 package io.trefoil.core.stabilization.protocol;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;

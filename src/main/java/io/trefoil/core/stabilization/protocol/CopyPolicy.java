@@ -1,6 +1,6 @@
 package io.trefoil.core.stabilization.protocol;
 
-import io.trefoil.core.machine.Check;
+import io.trefoil.core.model.Check;
 import java.time.Duration;
 
 /// The operator's settings for copying replicas and for other background work.

@@ -1,7 +1,7 @@
 package io.trefoil.core.stabilization.server;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;

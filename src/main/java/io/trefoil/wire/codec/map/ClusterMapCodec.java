@@ -2,9 +2,9 @@ package io.trefoil.wire.codec.map;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
-import io.trefoil.core.machine.Check;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.codec.ModelCodec;

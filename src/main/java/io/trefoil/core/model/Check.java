@@ -1,10 +1,13 @@
-package io.trefoil.core.machine;
+package io.trefoil.core.model;
 
 import java.util.function.Supplier;
 
 /// Assertions on the code's own invariants, which are always enabled. A node that finds itself in
 /// an impossible state must stop instead of guessing. The host then ends the event loop, the
 /// liveness probe fails, and the process is restarted.
+///
+/// Assert only what this node's own code guarantees. What a client, a packet or the disk can get
+/// wrong must be refused where it enters, or it could stop the node.
 public final class Check {
 
   private Check() {}
