@@ -58,6 +58,7 @@
     <cyclonedx-plugin.version>2.9.2</cyclonedx-plugin.version>
     <spotless-plugin.version>3.8.0</spotless-plugin.version>
     <google-java-format.version>1.36.0</google-java-format.version>
+    <jacoco-plugin.version>0.8.16</jacoco-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
     <surefire-plugin.version>3.5.5</surefire-plugin.version>
@@ -85,14 +86,17 @@
     <skipTests>false</skipTests>
     <trefoil.skip-projects>${skipTests}</trefoil.skip-projects>
 
-    <!-- What `./mvnw verify` leaves out. The profile `full` resets these four properties (decision 0060). -->
+    <!-- What `./mvnw verify` leaves out. The profile `full` resets the following properties (decision 0060). -->
     <trefoil.excluded-tags>slow,external</trefoil.excluded-tags>
     <!-- Tests with another Quarkus profile than FakeNode or RealNode. A tag would not save their time, because Quarkus
          builds the application for a profile as soon as JUnit loads one of its classes. -->
     <trefoil.excluded-quarkus-tests>
       MetricsTest,MonitoringTest,TokensTest,BothProtocolsTest,TlsTest,Http2Test,IdentityProviderTest,AllowedSitesTest,BrowserCacheTest
     </trefoil.excluded-quarkus-tests>
-    <trefoil.integration-tests>LocalClusterIT,RespIT</trefoil.integration-tests>
+    <trefoil.integration-tests>LocalClusterIT</trefoil.integration-tests>
+    <!-- Simulations make one in so many of their random runs (Seeds.scaled). -->
+    <trefoil.runs-divisor>5</trefoil.runs-divisor>
+    <trefoil.format-check-phase>none</trefoil.format-check-phase>
     <!-- The native parts of Playwright and of Helm, 230 MB. The tests compile without them. -->
     <trefoil.excluded-binaries>*</trefoil.excluded-binaries>
   </properties>
@@ -617,7 +621,7 @@
         </configuration>
       </plugin>
 
-      <!-- A file that the formatter would change stops the build before any test runs, unless tests are skipped;
+      <!-- With -Pfull, a file that the formatter would change stops the build before any test runs;
            `./mvnw spotless:apply` formats. Generated code lies under target and is not looked at. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -642,7 +646,7 @@
         <executions>
           <execution>
             <id>check-format</id>
-            <phase>process-test-classes</phase>
+            <phase>${trefoil.format-check-phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -728,6 +732,8 @@
         <trefoil.excluded-tags/>
         <trefoil.excluded-quarkus-tests/>
         <trefoil.integration-tests>*IT</trefoil.integration-tests>
+        <trefoil.runs-divisor>1</trefoil.runs-divisor>
+        <trefoil.format-check-phase>process-test-classes</trefoil.format-check-phase>
         <trefoil.excluded-binaries>none</trefoil.excluded-binaries>
       </properties>
       <build>
@@ -739,6 +745,31 @@
           <plugin>
             <groupId>org.openapitools</groupId>
             <artifactId>openapi-generator-maven-plugin</artifactId>
+          </plugin>
+          <!-- The coverage report, target/site/jacoco/index.html. It has no threshold. -->
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco-plugin.version}</version>
+            <configuration>
+              <includes>io/trefoil/**</includes>
+              <excludes>io/trefoil/wire/proto/**</excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>record-coverage</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report-coverage</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
@@ -858,7 +889,10 @@
                   <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
                   <groups>simulation</groups>
-                  <excludedGroups>${trefoil.quarkus-tag}</excludedGroups>
+                  <excludedGroups>${trefoil.quarkus-tag},${trefoil.excluded-tags}</excludedGroups>
+                  <systemPropertyVariables>
+                    <trefoil.runs-divisor>${trefoil.runs-divisor}</trefoil.runs-divisor>
+                  </systemPropertyVariables>
                   <properties>
                     <configurationParameters>
                       junit.jupiter.execution.parallel.enabled=true

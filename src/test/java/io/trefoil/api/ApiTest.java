@@ -1,8 +1,8 @@
 package io.trefoil.api;
 
 import static io.restassured.RestAssured.given;
-import static org.hamcrest.Matchers.equalTo;
-import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.restassured.config.EncoderConfig;
 import io.restassured.config.RestAssuredConfig;
@@ -11,6 +11,7 @@ import io.restassured.specification.RequestSpecification;
 import io.trefoil.api.description.DescribedAnswers;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.NodeFacade;
+import io.vertx.core.json.JsonObject;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,15 +61,19 @@ public abstract class ApiTest {
   /// Asserts that an answer is the problem of that name in full, under its status and outcome.
   public static ValidatableResponse assertProblem(
       ValidatableResponse answer, int status, String name, String outcome) {
-    return answer
+    answer
         .statusCode(status)
         .header("Content-Type", "application/problem+json")
         .header("Trefoil-Coordinator", "node-a")
-        .header("Trefoil-Epoch", "7")
-        .body("type", equalTo("urn:trefoil:problem:" + name))
-        .body("status", equalTo(status))
-        .body("title", not(equalTo("")))
-        .body("detail", not(equalTo("")))
-        .body("outcome", equalTo(outcome));
+        .header("Trefoil-Epoch", "7");
+    // RestAssured would compile a Groovy script for each field, which takes longer than the
+    // request.
+    var problem = new JsonObject(answer.extract().asString());
+    assertEquals("urn:trefoil:problem:" + name, problem.getString("type"));
+    assertEquals(status, problem.getInteger("status"));
+    assertFalse(problem.getString("title").isEmpty());
+    assertFalse(problem.getString("detail").isEmpty());
+    assertEquals(outcome, problem.getString("outcome"));
+    return answer;
   }
 }

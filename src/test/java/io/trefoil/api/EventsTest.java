@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,6 +79,7 @@ class EventsTest {
   /// What waits for a reader in the sockets and in the backlog is all there is: the rest is
   /// counted.
   @Test
+  @Tag("slow")
   void aReaderThatDoesNotReadLosesEventsAndIsToldHowMany() throws Exception {
     int told = 100_000;
     try (Socket socket = new Socket();

@@ -9,6 +9,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.description.ExampleViews;
 import java.io.IOException;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class FrameworkProblemsTest extends ApiTest {
         "/v1/kv/k",
         "/v1/watch"
       })
+  @Tag("slow")
   void headHasTheHeadersOfGet(String path) throws IOException {
     node.show(ExampleViews.CLUSTER);
     put("k", "v");

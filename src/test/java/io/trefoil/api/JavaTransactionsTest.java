@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +165,7 @@ class JavaTransactionsTest {
   }
 
   @Test
+  @Tag("slow")
   void sixtyFourThreadsOfTwoClientsShareTwoAccounts() {
     try (Trefoil other = client()) {
       List<CompletableFuture<Long>> totals =

@@ -45,6 +45,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +124,7 @@ class RealNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void manyClientsAddToOneNumber() throws Exception {
     List<Callable<Integer>> clients =
         IntStream.range(0, 24)

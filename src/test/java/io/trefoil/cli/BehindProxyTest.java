@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class BehindProxyTest {
 
   /// In a Java of its own, which reads its host names and its rules for headers only once.
   @Test
+  @Tag("slow")
   void aNameWithAnUnderscoreReachesTheProxy() throws Exception {
     String host = "my_store:" + proxy.getAddress().getPort();
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 my_store\n");

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quarkus.runtime.LaunchMode;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MainTest {
 
   private static final int SURVIVED = 42;

@@ -22,12 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The commands that work with many keys, against a real node.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("slow")
 class ManyKeysTest {
 
   private final TestConsole captured = new TestConsole();

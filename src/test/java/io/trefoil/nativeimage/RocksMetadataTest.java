@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.rocksdb.util.Environment;
 /// RocksDB is C++ that calls back into Java by names it carries as text. Of these a native
 /// executable has only what reachability-metadata.json lists: so the list is held to the libraries
 /// themselves.
+@Tag("slow")
 class RocksMetadataTest {
 
   private static final Pattern CLASS_NAME =

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the facade with a scripted node behind it.
@@ -61,6 +62,7 @@ class NodeFacadeTest {
   }
 
   @Test
+  @Tag("slow")
   void anOperationThatTheNodeNeverAnswersIsUnknown() {
     vertx.eventBus().localConsumer(OperationCall.addressOf(NODE), _ -> {});
 

@@ -49,6 +49,7 @@ class ClusterTimeScenariosTest {
 
   @ParameterizedTest
   @MethodSource("networks")
+  @Tag("slow")
   void anHourOfDelaysAndLossesDoesNotMoveTheTime(LinkQuality quality) {
     var world = start(Rule.ALL);
     world.apply(new Fault.Links(quality));

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// A few random runs of every scenario, which must be clean with any seed. `.ci/search` makes many.
 @Tag("simulation")
@@ -28,6 +30,7 @@ class RandomHistoriesTest {
   }
 
   @Test
+  @Tag("slow")
   void everyRunOfEveryScenarioIsClean() {
     List<Report> reports = runs().toList().parallelStream().map(Simulation::run).toList();
     reports.forEach(report -> assertTrue(report.isClean(), report::summary));
@@ -41,6 +44,15 @@ class RandomHistoriesTest {
     assertTrue(histories > 20L * reports.size(), "histories: " + histories);
     assertTrue(done > 240L * reports.size(), "operations that were done: " + done);
     assertTrue(epochs > 5, "epochs of a run in which the map changes: " + epochs);
+  }
+
+  /// The scenarios with the most kinds of faults and operations, for the quick build.
+  @ParameterizedTest
+  @EnumSource(names = {"MAYHEM", "TRANSACTIONS"})
+  void aRunWithManyFaultsIsClean(Scenario scenario) {
+    Report report = Simulation.run(settings(Seeds.any(), scenario));
+
+    assertTrue(report.isClean(), report::summary);
   }
 
   @Test

@@ -20,9 +20,14 @@ public final class Seeds {
     return some(SCENARIO);
   }
 
-  /// That number of seeds, unless `-Dtrefoil.seeds` is set.
+  /// How many of a test's random runs this build makes: all, but in the quick build a fifth.
+  public static int scaled(int runs) {
+    return Math.ceilDiv(runs, Integer.getInteger("trefoil.runs-divisor", 1));
+  }
+
+  /// That number of seeds, [scaled][#scaled], unless `-Dtrefoil.seeds` is set.
   public static LongStream some(int count) {
     long first = any();
-    return LongStream.range(first, first + Integer.getInteger("trefoil.seeds", count));
+    return LongStream.range(first, first + Integer.getInteger("trefoil.seeds", scaled(count)));
   }
 }

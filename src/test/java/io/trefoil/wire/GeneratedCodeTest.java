@@ -46,6 +46,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -143,6 +144,7 @@ class GeneratedCodeTest {
   /// direct codec may reject more, but nothing that the generated code would have written.
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void damagedBytesMeanTheSameToBothOrAreRejected(Format format) {
     var random = new Random(1);
     int accepted = 0;
@@ -190,6 +192,7 @@ class GeneratedCodeTest {
 
   /// Each line of `checks.txt` has a field, a wrong value, and the reason for which it is rejected.
   @Test
+  @Tag("slow")
   void everyCheckRejectsItsWrongValues() throws IOException {
     Map<String, Set<Object>> verdicts = verdicts();
     try (InputStream checks = getClass().getResourceAsStream("checks.txt")) {

@@ -26,12 +26,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The examples of the documents, run as they are written.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("slow")
 class ExamplesTest {
 
   /// A command and the status that its comment promises.

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the interface says of itself, held to what it does.
@@ -94,6 +95,7 @@ class OpenApiTest extends ApiTest {
   }
 
   @Test
+  @Tag("slow")
   void theJsonThatIsDescribedIsTheJsonThatIsAnswered() {
     assertProperties("Cluster", ClusterView.class);
     assertProperties("Cluster.properties.partitions", PartitionCounts.class);

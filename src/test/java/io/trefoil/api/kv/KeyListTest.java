@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class KeyListTest extends ApiTest {
   }
 
   @Test
+  @Tag("slow")
   void aStreamHasOneKeyALineAndSaysWhereItEnds() {
     for (int i = 1_000; i < 2_200; i++) {
       put("k" + i, "v");

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,6 +176,7 @@ class WatchTest {
   }
 
   @Test
+  @Tag("slow")
   void thePositionOfAQuietKeyMovesOn() throws InterruptedException {
     List<String> lines = new CopyOnWriteArrayList<>();
     try (HttpClient client = HttpClient.newHttpClient()) {
@@ -225,6 +227,7 @@ class WatchTest {
   /// The answer is small enough for the client only after it has read for a while. A busy machine
   /// may give it that time, so that several attempts may be needed.
   @Test
+  @Tag("slow")
   void aClientThatDoesNotReadIsToldWhyItsWatchEnds() {
     await().until(() -> endOfUnreadWatch().contains("slow-watcher"));
   }

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,7 @@ class LoadCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void anOverloadedClusterGetsSmallerBatchesAndEveryRecord() throws IOException {
     store.overload();
     // The second batch is formed while the first is in flight, so only the third is smaller.
@@ -390,6 +392,7 @@ class LoadCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void theReplicaOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
       throws IOException, InterruptedException {
     ProcessBuilder command =

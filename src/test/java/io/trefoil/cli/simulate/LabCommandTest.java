@@ -17,13 +17,13 @@ class LabCommandTest {
   @Test
   void tracesPrintsOneLinePerScenarioWithAHashThatDependsOnlyOnTheSeeds() {
     String first = traces("1..1");
-    assertTrue(first.matches("[0-9a-f]{16} create\n"), first);
+    assertTrue(first.matches("[0-9a-f]{16} lossy\n"), first);
     assertEquals(first, traces("1..1"));
     assertNotEquals(first, traces("2..2"));
   }
 
   private String traces(String seeds) {
-    assertEquals(0, captured.run("lab", "traces", "--scenarios", "create", "--seeds", seeds));
+    assertEquals(0, captured.run("lab", "traces", "--scenarios", "lossy", "--seeds", seeds));
     return captured.out();
   }
 }

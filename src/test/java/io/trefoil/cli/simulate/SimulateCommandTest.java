@@ -47,6 +47,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void runsStopAtTheFirstThatIsViolatedUnlessTheyShallNot() throws IOException {
     String broken = "simulate --nodes 3 --scenario forgeries --without ASK_FOR_MAPS --json";
     assertEquals(1, captured.run((broken + " --seeds 0..199").split(" ")));
@@ -108,6 +109,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void oneSeedCanRunAllScenarios() throws IOException {
     assertEquals(
         0,

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CouncilPaxosRunsTest {
 
   private static final int STEPS = 1_000;
-  private static final int RUNS = 1_000;
+  private static final int RUNS = Seeds.scaled(1_000);
 
   private static final List<MapMember> MEMBERS =
       IntStream.rangeClosed(1, 5).mapToObj(number -> member(number, 1)).toList();

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// stay away, while packets are lost, doubled and late. Whatever happens, one map per epoch, and
 /// epochs grow at each node; once the faults stop, everybody goes by one map that names all.
 @Tag("simulation")
+@Tag("slow")
 final class CouncilRunsTest {
 
   private static final int STEPS_PER_SITE = 400;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trefoil.core.membership.MembershipNetwork.Site;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.simulation.Seeds;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +25,7 @@ class ChaosTest {
   private static final int STEPS = 40;
 
   static IntStream seeds() {
-    return IntStream.rangeClosed(1, Integer.getInteger("membership.chaos.seeds", 20));
+    return IntStream.rangeClosed(1, Integer.getInteger("membership.chaos.seeds", Seeds.scaled(20)));
   }
 
   @ParameterizedTest

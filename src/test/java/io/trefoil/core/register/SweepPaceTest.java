@@ -32,6 +32,7 @@ class SweepPaceTest {
 
   /// The share alone would allow about 100 keys a second.
   @Test
+  @Tag("slow")
   void expiryKeepsUpWithTheWritersWhateverItsShare() {
     useSmallestShare();
     for (int step = 0; step < 3_000; step++) {

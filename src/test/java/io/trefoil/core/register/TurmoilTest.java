@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulation")
 class TurmoilTest {
 
-  private static final int HISTORIES = Integer.getInteger("trefoil.histories", 5_000);
+  private static final int HISTORIES = Integer.getInteger("trefoil.histories", Seeds.scaled(5_000));
 
   @Test
   void everyHistoryIsLinearizable() {
@@ -56,6 +56,7 @@ class TurmoilTest {
   @ParameterizedTest
   @EnumSource(
       names = {"KEEP_RECEIPTS", "ACCEPT_FIRST_WRITE_IF_EMPTY", "ACCEPT_OWN_FIRST_WRITE_LAST"})
+  @Tag("slow")
   void theCheckNoticesAWriteThatIsLostOrDoneTwice(Rule rule) {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(
@@ -112,6 +113,7 @@ class TurmoilTest {
 
   @ParameterizedTest
   @EnumSource(names = {"WAIT_FOR_LOCKS", "MATCH_LOCKS", "KEEP_DECISIONS", "READ_TWICE"})
+  @Tag("slow")
   void theCheckNoticesHalfATransaction(Rule rule) {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(

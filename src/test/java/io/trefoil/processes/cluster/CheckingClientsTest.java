@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the clients find errors in a wrong store, and none in a correct one.
+@Tag("slow")
 class CheckingClientsTest {
 
   private static final Duration SOON = WaitLimit.MAX_WAIT;

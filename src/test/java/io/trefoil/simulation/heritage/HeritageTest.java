@@ -3,6 +3,7 @@ package io.trefoil.simulation.heritage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.simulation.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,12 +16,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The seven scenarios of the original assignment get full marks from its graders, with two seeds
-/// each, or as many as `-Dtrefoil.heritage.seeds` says.
+/// each (one in the quick build), or as many as `-Dtrefoil.heritage.seeds` says.
 @Tag("simulation")
 class HeritageTest {
 
   static Stream<Arguments> runs() {
-    int seeds = Integer.getInteger("trefoil.heritage.seeds", 2);
+    int seeds = Integer.getInteger("trefoil.heritage.seeds", Seeds.scaled(2));
     return Arrays.stream(HeritageScenario.values())
         .flatMap(s -> LongStream.range(0, seeds).mapToObj(seed -> Arguments.of(s, seed)));
   }
@@ -32,6 +33,7 @@ class HeritageTest {
   }
 
   @Test
+  @Tag("slow")
   void theSameSeedIsTheSameLog() {
     String first = log(HeritageScenario.DELETE, 1);
     assertEquals(first, log(HeritageScenario.DELETE, 1));

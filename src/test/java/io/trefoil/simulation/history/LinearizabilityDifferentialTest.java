@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Compares the search and its shortcuts with one that tries every order.
 @Tag("simulation")
+@Tag("slow")
 class LinearizabilityDifferentialTest {
 
   private static final int HISTORIES = 20_000;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Measures membership on clusters small enough for a build.
 @Tag("simulation")
+@Tag("slow")
 class MembershipTrialTest {
 
   private static final MembershipPlan PLAN =

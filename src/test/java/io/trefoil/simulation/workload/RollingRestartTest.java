@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// change their node now and then, and whenever it stops. Each key is written only a few times, so
 /// no later write hides a missed change.
 @Tag("simulation")
+@Tag("slow")
 class RollingRestartTest {
 
   private static final Duration SOON = Duration.ofSeconds(60);

@@ -40,6 +40,7 @@ class TransfersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 10, 100})
+  @Tag("slow")
   void nobodyStarvesAndTheTotalNeverChanges(int accounts) {
     start(accounts);
 

@@ -306,7 +306,7 @@ class WorldTest {
   void processThatBreaksItsOwnRuleIsAViolationAndDies() {
     behaviour =
         (_, input) ->
-            io.trefoil.core.machine.Check.that(!(input instanceof Input.Heard), "it hears nothing");
+            io.trefoil.core.model.Check.that(!(input instanceof Input.Heard), "it hears nothing");
     World world = started(2);
     toy(world, 0).send(1, 1);
     world.run(SECOND);
