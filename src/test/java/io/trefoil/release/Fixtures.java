@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What earlier releases have written: one folder for each in `src/test/releases`. They are never
-/// changed. `-Dtrefoil.fixtures=NAME` lets the tests add the folder of this build.
+/// What each release has written: one folder for each in `src/test/releases`. The folder of a
+/// published release is never changed. `-Dtrefoil.fixtures=NAME` lets the tests add the folder of
+/// this build.
 final class Fixtures {
 
   private static final Path ROOT = Path.of("src/test/releases").toAbsolutePath();
