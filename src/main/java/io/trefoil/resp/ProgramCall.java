@@ -33,7 +33,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongFunction;
 
 /// Runs commands atomically, as the cheapest operation that can do that:
-/// - On one key, it is a read if all commands only read, and a blind write for a lone plain SET.
+/// - On one key, it is a read if all commands only read, and a put for a lone plain SET.
 /// - Otherwise, on one key, it is a call at the key's proposer. If the commands turn out to need
 ///   another key, they have had no effect, and run again with it.
 /// - On several keys, it is a transaction.
