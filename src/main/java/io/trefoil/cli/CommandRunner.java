@@ -1,47 +1,14 @@
 package io.trefoil.cli;
 
-import io.trefoil.cli.access.InitCommand;
-import io.trefoil.cli.access.TokenCommand;
-import io.trefoil.cli.backup.BackupCommand;
-import io.trefoil.cli.backup.RestoreCommand;
-import io.trefoil.cli.bench.BenchCommand;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Failures;
-import io.trefoil.cli.cluster.AwaitStableCommand;
-import io.trefoil.cli.cluster.ClusterCommand;
-import io.trefoil.cli.cluster.CouncilCommand;
-import io.trefoil.cli.cluster.DecommissionCommand;
-import io.trefoil.cli.cluster.ExplainCommand;
-import io.trefoil.cli.cluster.PrepareStopCommand;
-import io.trefoil.cli.cluster.PreviewCommand;
-import io.trefoil.cli.cluster.RecommissionCommand;
-import io.trefoil.cli.cluster.ReplicationCommand;
-import io.trefoil.cli.cluster.RingCommand;
 import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.CompletionCommand;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Subcommand;
-import io.trefoil.cli.keys.AddCommand;
-import io.trefoil.cli.keys.BatchCommand;
-import io.trefoil.cli.keys.CountCommand;
-import io.trefoil.cli.keys.DeleteCommand;
-import io.trefoil.cli.keys.ExpireCommand;
-import io.trefoil.cli.keys.GetCommand;
-import io.trefoil.cli.keys.ListCommand;
-import io.trefoil.cli.keys.PutCommand;
-import io.trefoil.cli.keys.TransactionCommand;
-import io.trefoil.cli.keys.WatchCommand;
-import io.trefoil.cli.load.LoadCommand;
-import io.trefoil.cli.local.LocalCommand;
 import io.trefoil.cli.lock.LockCommand;
-import io.trefoil.cli.recovery.RecoveryCommand;
-import io.trefoil.cli.serve.AotTrainingCommand;
-import io.trefoil.cli.serve.CheckDiskCommand;
 import io.trefoil.cli.serve.ServeCommand;
-import io.trefoil.cli.simulate.LabCommand;
 import io.trefoil.cli.simulate.SeedRange;
-import io.trefoil.cli.simulate.SimulateCommand;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
@@ -61,8 +28,8 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// Runs the command line: it knows all commands, and turns their exceptions into messages and exit
-/// codes.
+/// Runs the command line: it finds the command, and turns the command's exceptions into messages
+/// and exit codes.
 public final class CommandRunner {
 
   private static final String COMPLETION = "completion";
@@ -93,7 +60,10 @@ public final class CommandRunner {
   /// Only the command of this name, if there is one: reading the options of all commands takes
   /// longer than a request. A node does not even load the classes of the others.
   public static CommandLine of(String name, Console console) {
-    List<Object> known = name.equals(ArgumentOrder.SERVE) ? List.of(new ServeCommand()) : all();
+    List<Object> known =
+        name.equals(ArgumentOrder.SERVE)
+            ? List.of(new ServeCommand())
+            : CommandSection.allCommands();
     List<Object> named = known.stream().filter(each -> isNamed(each, name)).toList();
     var line = new CommandLine(new TrefoilCommand());
     (named.isEmpty() || name.equals(COMPLETION) ? known : named).forEach(line::addSubcommand);
@@ -103,45 +73,6 @@ public final class CommandRunner {
   private static boolean isNamed(Object command, String name) {
     var names = command.getClass().getAnnotation(CommandLine.Command.class);
     return names.name().equals(name) || List.of(names.aliases()).contains(name);
-  }
-
-  private static List<Object> all() {
-    return List.of(
-        new ServeCommand(),
-        new LocalCommand(),
-        new InitCommand(),
-        new PutCommand(),
-        new GetCommand(),
-        new DeleteCommand(),
-        new AddCommand(),
-        new ExpireCommand(),
-        new ListCommand(),
-        new CountCommand(),
-        new BatchCommand(),
-        new TransactionCommand(),
-        new WatchCommand(),
-        new LockCommand(),
-        new LoadCommand(),
-        new BackupCommand(),
-        new RestoreCommand(),
-        new ClusterCommand(),
-        new AwaitStableCommand(),
-        new RingCommand(),
-        new ExplainCommand(),
-        new PreviewCommand(),
-        new DecommissionCommand(),
-        new RecommissionCommand(),
-        new ReplicationCommand(),
-        new PrepareStopCommand(),
-        new CouncilCommand(),
-        new RecoveryCommand(),
-        new SimulateCommand(),
-        new LabCommand(),
-        new BenchCommand(),
-        new CheckDiskCommand(),
-        new TokenCommand(),
-        new CompletionCommand(),
-        new AotTrainingCommand());
   }
 
   private static CommandLine configured(CommandLine line, Console console) {
@@ -158,6 +89,7 @@ public final class CommandRunner {
         .setExecutionExceptionHandler((e, _, parsed) -> failed(console, e, parsed))
         .setExecutionStrategy(parsed -> execute(console, parsed));
     line.getSubcommands().values().forEach(CommandRunner::separate);
+    CommandSection.groupHelpOf(line);
     listExitCodes(line);
     nameProgramInExamples(line);
     return line;

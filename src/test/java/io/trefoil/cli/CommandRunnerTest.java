@@ -45,10 +45,27 @@ class CommandRunnerTest {
   }
 
   @Test
-  void theRootNamesEveryCommand() {
+  void theRootNamesEveryVisibleCommandOnce() {
     assertEquals(0, captured.run("--help"));
-    commands()
-        .forEach(name -> assertTrue(captured.out().matches("(?s).*\n  " + name + "[ ,].*"), name));
+    Pattern row = Pattern.compile("(?m)^  ([a-z][a-z-]*)(, \\w+)? +[A-Z]");
+    assertEquals(
+        commands().stream().distinct().toList(),
+        row.matcher(captured.out()).results().map(match -> match.group(1)).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--help, Set up and run, local",
+    "--help, Work with keys, get",
+    "help, Recover from failures, council",
+    "token --help, Commands, revoke"
+  })
+  void aCommandIsListedUnderItsHeading(String line, String heading, String command) {
+    assertEquals(0, captured.run(line.split(" ")));
+    String help = captured.out();
+    Pattern section = Pattern.compile("\n\n" + heading + ":\n(  .*\n)*  " + command + " ");
+    assertTrue(section.matcher(help).find(), help);
+    assertFalse(EMPTY_SECTION.matcher(help).find(), help);
   }
 
   @ParameterizedTest
