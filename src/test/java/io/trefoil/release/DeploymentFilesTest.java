@@ -22,7 +22,7 @@ class DeploymentFilesTest {
   private static final Path TOP = Path.of(".");
 
   @ParameterizedTest
-  @ValueSource(strings = {"test", "release"})
+  @ValueSource(strings = {"test", "release", "nightly"})
   void aWorkflowIsSound(String name) throws Exception {
     String program = Programs.onPath("actionlint").toString();
     assertEquals("", Commands.run(TOP, program, ".github/workflows/" + name + ".yml"));
