@@ -44,7 +44,7 @@ public final class TestFolders implements TempDirFactory, TestExecutionListener 
       failed.add(id);
     }
     boolean hasFailed = failed.stream().anyMatch(each -> each.startsWith(id));
-    for (Path folder : OWNERS.keySet()) {
+    for (Path folder : Set.copyOf(OWNERS.keySet())) {
       if (OWNERS.remove(folder, id) && !hasFailed) {
         delete(folder);
       }

@@ -55,7 +55,9 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
 
     /// At the same time, hosts act in the order of their numbers.
     static final Comparator<Due> ORDER =
-        Comparator.comparingLong(Due::nanos).thenComparingInt(Due::host).thenComparing(Due::order);
+        Comparator.comparingLong(Due::nanos)
+            .thenComparingInt(Due::host)
+            .thenComparingLong(Due::order);
   }
 
   public final SplittableRandom random;

@@ -52,7 +52,7 @@ final class Unknowns {
         look(value);
       }
     } catch (ReflectiveOperationException unexpected) {
-      throw new AssertionError(unexpected);
+      throw new IllegalStateException(unexpected);
     }
   }
 }

@@ -59,7 +59,7 @@ class BansTest {
   @SuppressWarnings("unused")
   private static final class Sinner {
     private final LongSupplier clock = System::nanoTime;
-    private final long wall = System.currentTimeMillis() + Instant.now().getNano();
+    private final long wall = System.currentTimeMillis() + Instant.now().toEpochMilli();
     private final int chance = ThreadLocalRandom.current().nextInt() + new Random().nextInt();
     private final Set<Integer> set = Set.of(1, 2);
     private final Map<Integer, Integer> map = Map.copyOf(new HashMap<>());

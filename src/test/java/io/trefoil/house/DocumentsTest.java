@@ -94,9 +94,11 @@ class DocumentsTest {
   }
 
   private static Stream<Path> files(String root, String endings) {
-    try {
-      return Files.walk(Path.of(root))
-          .filter(file -> file.toString().matches(".*\\.(" + endings + ")"));
+    try (Stream<Path> all = Files.walk(Path.of(root))) {
+      return all
+          .filter(file -> file.toString().matches(".*\\.(" + endings + ")"))
+          .toList()
+          .stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -107,10 +107,10 @@ class ByNameTest {
       Class.forName(name).getDeclaredConstructor().newInstance();
       ServiceLoader.load(Runnable.class);
       ObjectMapper json = new ObjectMapper();
-      json.valueToTree(json.readValue(name.getBytes("UTF-16"), Sinner.class));
+      json.valueToTree(json.readValue(name.getBytes(name), Sinner.class));
       return Charset.forName(name).name()
           + Sinner.class.getResource(name)
-          + Sinner.class.getRecordComponents();
+          + Sinner.class.getRecordComponents().length;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.trefoil.nativeimage;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,7 +24,7 @@ class EncryptionMetadataTest {
             .getClassName();
 
     assertEquals(List.of(KDFParameters.class.getName()), parameters(type));
-    Class.forName(type).getDeclaredConstructor(KDFParameters.class);
+    assertDoesNotThrow(() -> Class.forName(type).getDeclaredConstructor(KDFParameters.class));
   }
 
   private static List<String> parameters(String type) throws IOException {

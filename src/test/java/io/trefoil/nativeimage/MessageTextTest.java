@@ -139,7 +139,7 @@ class MessageTextTest {
     }
 
     String innocent(ByteString bytes, Duration message) {
-      return "bytes: " + bytes.toString() + message.getNanos() + bytes;
+      return "bytes: " + bytes.toString() + message.getSeconds() + bytes;
     }
   }
 }

@@ -98,7 +98,7 @@ class EarlierDataIT {
                   + " ZSCORE ranks a; GET deleted"));
       // A restore sends the time that is left, which ends a moment later.
       long end = Long.parseLong(client.ask("PEXPIRETIME lasting").substring(1));
-      assertEquals(Long.parseLong(END), end, WaitLimit.MAX_WAIT.toMillis());
+      assertEquals(Long.parseLong(END), end, (double) WaitLimit.MAX_WAIT.toMillis());
     }
   }
 }

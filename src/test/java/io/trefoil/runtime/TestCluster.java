@@ -46,7 +46,7 @@ import org.eclipse.microprofile.context.spi.ContextManagerProvider;
 /// Several nodes in this process, on loopback, with real sockets and real disks.
 public final class TestCluster implements AutoCloseable {
 
-  /// Mutiny looks for it when it is first used, and fails if two threads do that at once.
+  // Mutiny looks for it when it is first used, and fails if two threads do that at once.
   static {
     ContextManagerProvider.instance();
   }

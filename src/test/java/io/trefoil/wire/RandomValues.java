@@ -354,7 +354,7 @@ public final class RandomValues {
   public MapDelta delta() {
     ClusterMap map = map();
     List<NodeId> ids = map.members().stream().map(MapMember::id).toList();
-    long base = 1 + below(1_000);
+    long base = 1L + below(1_000);
     long epoch = base + 1 + below(1_000);
     var changed = new TreeMap<Integer, ReplicaSet>();
     for (int i = below(8); i > 0; i--) {

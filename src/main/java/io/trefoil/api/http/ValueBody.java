@@ -257,7 +257,8 @@ public final class ValueBody {
   /// @param source where it comes from, for the error
   /// @throws ProblemException if no client could read it
   public static String requireMediaType(String source, String type) {
-    for (char c : type.toCharArray()) {
+    for (int i = 0; i < type.length(); i++) {
+      char c = type.charAt(i);
       if (c < ' ' && c != '\t' || c == 0x7f) {
         throw ProblemException.badRequest(source + " has a control character.");
       }

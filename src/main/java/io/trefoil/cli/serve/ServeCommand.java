@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
       "    -Dtrefoil.peer.keys-file=peer-keys -Dtrefoil.security.tokens=tokens",
       "  trefoil serve -Dtrefoil.storage.engine=memory"
     })
+@SuppressWarnings("UnusedMethod") // picocli calls the methods that have @Option.
 public final class ServeCommand extends ResultCommand {
 
   /// With `--json`, standard output has nothing but the document.

@@ -12,6 +12,7 @@ public record Version(Ballot ballot) implements Comparable<Version> {
 
   /// The ETag without its quotes: the fields of the ballot in hexadecimal, separated by dots. A
   /// step of 0 is left out.
+  @SuppressWarnings("UnnecessaryStringBuilder") // A hot path: the builder has the right size.
   public String tag() {
     return new StringBuilder(64)
         .append(Long.toHexString(ballot.epoch()))

@@ -98,6 +98,7 @@ record EffectAdapter<M, A, W>(
 
   /// Stands in for a conversion that a machine never needs, because it does not use the disk in
   /// that way.
+  @SuppressWarnings("TypeParameterUnusedInFormals") // It never returns.
   private static <T> T none(Object what) {
     throw new IllegalStateException("this machine has no disk: " + what);
   }

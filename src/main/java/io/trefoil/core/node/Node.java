@@ -83,7 +83,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       "the cluster has refused this node, which is a clone, has an old disk, or has the name of a"
           + " living member. Use another node";
 
-  private final NodeSettings settings;
   private final RecoveredState recoveredState;
   private final long cluster;
   private final Peer self;
@@ -126,7 +125,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       Interpreter interpreter,
       Set<Rule> rules,
       long seed) {
-    this.settings = settings;
     this.recoveredState = recoveredState;
     this.cluster = clusterHash(settings.cluster());
     NodeRandom chance = new NodeRandom(seed, recoveredState.id(), recoveredState.run());

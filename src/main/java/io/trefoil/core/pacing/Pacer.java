@@ -88,7 +88,7 @@ public final class Pacer {
     long saved = Math.min(own.savedNanos + rested / 100 * percent, kind.burstNanos);
     long free = Math.min(took, saved);
     long withPause =
-        free + (took - free) * 100 * weightsAtWork(kind, from) / (percent * kind.weight);
+        free + (took - free) * 100 * weightsAtWork(kind, from) / ((long) percent * kind.weight);
     own.savedNanos = saved - free;
     own.countedNanos = now.nanos();
     own.paidNanos =

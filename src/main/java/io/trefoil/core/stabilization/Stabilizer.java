@@ -65,7 +65,6 @@ import java.util.function.ObjLongConsumer;
 public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
 
   private final StabilizationSettings settings;
-  private final ClusterDirectory directory;
   private final LocalReplicas local;
   private final SyncTable table;
   private final WorkQueue queue = new WorkQueue();
@@ -93,7 +92,6 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
       Pacer pacer,
       StabilizationSettings settings) {
     this.settings = settings;
-    this.directory = directory;
     this.local = local;
     this.table = new SyncTable(self, directory, local, settings.rules());
     this.scanner = new PartitionScanner(settings.pageBytes(), local);

@@ -64,7 +64,7 @@ public final class ScoredSet extends StoredCollection {
   }
 
   private void replace(Collection<ScoredMember> removed, Collection<ScoredMember> added) {
-    long changes = removed.size() + added.size();
+    long changes = (long) removed.size() + added.size();
     shift(Math.min(changes, FEW) * size());
     change(
         flat(removed),

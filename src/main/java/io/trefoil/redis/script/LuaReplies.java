@@ -78,7 +78,7 @@ record LuaReplies(boolean isResp3) {
   private LuaTable keyed(List<? extends Reply> items, int step) {
     Map<Object, Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < items.size(); i += step) {
-      fields.put(toLua(items.get(i)), step == 1 ? Boolean.TRUE : toLua(items.get(i + 1)));
+      fields.put(toLua(items.get(i)), step == 1 ? true : toLua(items.get(i + 1)));
     }
     return new LuaTable(List.of(), fields);
   }

@@ -50,7 +50,7 @@ final class MoveProgress {
   /// @param isAnyAway whether a member of the ring is away. Partitions then count as
   ///   under-replicated although nothing is being copied, so that alone does not start a job
   void observe(PartitionCounts counts, boolean isAnyAway, long nanos) {
-    long left = counts.total() - counts.fullyReplicated();
+    long left = (long) counts.total() - counts.fullyReplicated();
     boolean isCatchingUp = counts.underReplicated() > 0 || copying.isPresent() && left > 0;
     copying =
         counts.moving() > 0 || isCatchingUp && !isAnyAway

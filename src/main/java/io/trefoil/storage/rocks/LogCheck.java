@@ -74,7 +74,7 @@ final class LogCheck {
 
   private static int checksum(ByteBuffer block, int from, int end) {
     CRC32C sum = new CRC32C();
-    sum.update(block.array(), from, end - from);
+    sum.update(block.slice(from, end - from));
     return Integer.rotateRight((int) sum.getValue(), MASK_ROTATION) + MASK_DELTA;
   }
 

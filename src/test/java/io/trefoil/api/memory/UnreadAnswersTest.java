@@ -146,13 +146,14 @@ class UnreadAnswersTest {
   }
 
   private HttpClient slowClient(HttpVersion version) {
-    return client =
+    client =
         vertx.createHttpClient(
             new HttpClientOptions()
                 .setProtocolVersion(version)
                 .setHttp2ClearTextUpgrade(false)
                 .setReceiveBufferSize(SMALL_BUFFER)
                 .setMaxPoolSize(100));
+    return client;
   }
 
   /// Sends requests whose answers are not read, and waits until the server has written them.

@@ -19,7 +19,7 @@ class AdaptiveLimitTest {
   @CsvSource({"10, 9", "100, 54", "1000, 504", "5000, 1000"})
   void itSettlesAtWhatTheServerDoesInTheTargetTime(int perSecond, int expected) {
     for (int round = 0; round < 50; round++) {
-      round(limit.get() * 1_000 * MILLI / perSecond);
+      round(limit.get() * 1_000L * MILLI / perSecond);
     }
 
     assertEquals(expected, limit.get(), 0.05 * expected + 1);

@@ -106,8 +106,8 @@ class ClusterTimeTest {
     machines.getFirst().wrongMillis = 3_600_000;
     talk(10 * SECOND, (_, _) -> 1);
     assertTrueTime();
-    assertEquals(3_600_000, machines.getFirst().clock.skewMillis(), 5);
-    assertEquals(0, machines.getLast().clock.skewMillis(), 5);
+    assertEquals(3_600_000, machines.getFirst().clock.skewMillis(), 5.0);
+    assertEquals(0, machines.getLast().clock.skewMillis(), 5.0);
   }
 
   @Test

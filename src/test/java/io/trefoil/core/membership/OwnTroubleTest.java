@@ -46,13 +46,13 @@ class OwnTroubleTest {
     node.learn(accused(2, 0, MemberState.SUSPECT, 5));
     node.pass(MAX.plus(PAUSE));
 
-    var effects = node.fireLate(TWO_EXPIRED, PAUSE);
+    node.fireLate(TWO_EXPIRED, PAUSE);
     assertEquals(MemberState.DEAD, node.stateOf(2), "its time was over when the pause began");
 
     OneNode other = OneNode.among(10);
     other.learn(accused(2, 0, MemberState.SUSPECT, 5));
     other.pass(Duration.ofSeconds(1).plus(PAUSE));
-    effects = other.fireLate(new PeriodBegan(), PAUSE);
+    var effects = other.fireLate(new PeriodBegan(), PAUSE);
 
     assertEquals(MAX.minusSeconds(1), wakeOf(effects, TWO_EXPIRED));
     other.fireLate(TWO_EXPIRED, PAUSE);

@@ -53,7 +53,7 @@ class SweepPaceTest {
       hop();
     }
     assertTrue(held(0) > 500 && held(0) < 2_500, held(0) + " keys");
-    assertEquals(18, backlog(WorkKind.EXPIRY), 1);
+    assertEquals(18, backlog(WorkKind.EXPIRY), 1.0);
 
     network.run(4_000);
     assertEquals(0, held(0), "there is no pause without clients");

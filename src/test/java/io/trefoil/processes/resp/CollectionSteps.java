@@ -42,7 +42,7 @@ record CollectionSteps(RespCluster cluster, Path folder) {
       jedis.select(0);
       assertEquals(Map.of("user", "ada"), jedis.hgetAll("all/hash"));
       assertEquals(3, jedis.rpush("all/list", "c"));
-      assertEquals(86_400, jedis.ttl("all/list"), 3_600);
+      assertEquals(86_400, jedis.ttl("all/list"), 3_600.0);
       assertArrayEquals(BINARY, jedis.spop("all/set".getBytes(UTF_8)));
       assertEquals(2.5, jedis.zincrby("all/zset", 1, "bob"));
     }

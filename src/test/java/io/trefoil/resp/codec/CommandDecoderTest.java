@@ -85,7 +85,7 @@ class CommandDecoderTest {
   @Test
   void announcedLengthsTakeNoMemory() throws FramingException {
     decoder(false).read(bytes("*2000000000~$1000000~" + "x".repeat(10_000)));
-    assertEquals(10_000, uploads.used(), 100);
+    assertEquals(10_000, uploads.used(), 100.0);
   }
 
   @Test

@@ -69,7 +69,8 @@ class BadInputTest extends TestPort {
     services
         .computations()
         .run("other", 0, WaitLimit.MAX_WAIT, gate::join)
-        .subscribeAsCompletionStage();
+        .subscribe()
+        .with(_ -> {});
 
     client.send(RawResp.encode(command));
     await(() -> services.memory().answers().used() > 0);
@@ -108,7 +109,8 @@ class BadInputTest extends TestPort {
       services
           .computations()
           .run(client, 1, WaitLimit.MAX_WAIT, () -> order.add(gate.join() + client))
-          .subscribeAsCompletionStage();
+          .subscribe()
+          .with(_ -> {});
     }
     var late =
         services

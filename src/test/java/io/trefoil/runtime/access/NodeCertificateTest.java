@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeCertificateTest {
 
+  @SuppressWarnings("TimeInStaticInitializer") // Any moment of the test run will do.
   private static final Instant NOW = Instant.now();
+
   private static final Duration DAY = Duration.ofDays(1);
   private static final TestCertificates OWN = TestCertificates.valid();
   private static final TestCertificates OTHER = TestCertificates.valid();

@@ -44,13 +44,16 @@ class NodeMetricsTest {
     List.of(100, 400, 500).forEach(bytes -> stats.packet(Direction.IN, SocketKind.DATAGRAM, bytes));
     stats.message(Direction.OUT, new Message.OfMap(null));
     NodeMetrics metrics = new NodeMetrics(registry, stats);
-    System.gc();
+    try {
+      System.gc();
 
-    assertEquals(3, count("trefoil.packets", "dir", "in", "kind", "datagram"));
-    assertEquals(1_000, count("trefoil.packet.bytes", "dir", "in", "kind", "datagram"));
-    assertEquals(0, count("trefoil.packets", "dir", "out", "kind", "stream"));
-    assertEquals(1, count("trefoil.messages", "dir", "out", "protocol", "map"));
-    Reference.reachabilityFence(metrics);
+      assertEquals(3, count("trefoil.packets", "dir", "in", "kind", "datagram"));
+      assertEquals(1_000, count("trefoil.packet.bytes", "dir", "in", "kind", "datagram"));
+      assertEquals(0, count("trefoil.packets", "dir", "out", "kind", "stream"));
+      assertEquals(1, count("trefoil.messages", "dir", "out", "protocol", "map"));
+    } finally {
+      Reference.reachabilityFence(metrics);
+    }
   }
 
   @Test

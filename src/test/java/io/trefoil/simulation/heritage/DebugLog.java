@@ -1,6 +1,7 @@
 package io.trefoil.simulation.heritage;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 
 /// A `dbg.log` as the graders' shell scripts read it: they search lines for words and split them at
@@ -42,7 +43,8 @@ record DebugLog(List<Entry> entries) {
   /// As `grep -i` has it.
   List<Entry> grep(String words) {
     return entries.stream()
-        .filter(entry -> entry.line().toLowerCase().contains(words.toLowerCase()))
+        .filter(
+            entry -> entry.line().toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT)))
         .toList();
   }
 

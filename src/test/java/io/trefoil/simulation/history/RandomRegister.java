@@ -46,9 +46,9 @@ final class RandomRegister {
         waiting.add(ask(asked++));
         outcomes.add(null);
       } else if (choice == 1 && !waiting.isEmpty()) {
-        apply(waiting.remove(random.nextInt(waiting.size())));
+        apply(waiting.remove(/* index */ random.nextInt(waiting.size())));
       } else if (choice == 2 && !applied.isEmpty()) {
-        int call = applied.remove(random.nextInt(applied.size()));
+        int call = applied.remove(/* index */ random.nextInt(applied.size()));
         historyScript.end(call, outcomes.get(call));
         ClientCall.versionIn(outcomes.get(call))
             .ifPresent(version -> lastTold = new Condition.VersionIn(List.of(version)));

@@ -1,5 +1,7 @@
 package io.trefoil.simulation.lab;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -117,7 +119,7 @@ final class StoreTrial {
     for (int writer = 0; writer < Math.min(WRITERS, keys); writer++) {
       writeNext();
     }
-    await(() -> ended == keys).orElseThrow(() -> new AssertionError("some writes never ended"));
+    assertTrue(await(() -> ended == keys).isPresent(), "some writes never ended");
   }
 
   private void writeNext() {

@@ -90,7 +90,7 @@ class LastNodeTest {
 
   private static List<Integer> others(int host) {
     List<Integer> others = new ArrayList<>(List.of(0, 1, 2));
-    others.remove((Integer) host);
+    others.remove(/* element */ (Integer) host);
     return others;
   }
 

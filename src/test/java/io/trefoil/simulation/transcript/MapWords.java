@@ -8,6 +8,7 @@ import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.ring.ReplicaSet;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -93,7 +94,7 @@ record MapWords(Names names) {
     return member.name()
         + (member.status() == MemberStatus.ACTIVE
             ? ""
-            : "(" + member.status().name().toLowerCase() + ")");
+            : "(" + member.status().name().toLowerCase(Locale.ROOT) + ")");
   }
 
   private String set(ReplicaSet set) {

@@ -3,6 +3,7 @@ package io.trefoil.simulation.transcript;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Texts for the messages of membership.
@@ -65,7 +66,7 @@ record MembershipWords(Names names) {
         claim.accuser().equals(claim.subject()) ? "" : " says " + names.node(claim.accuser());
     return names.node(claim.subject())
         + " "
-        + claim.state().name().toLowerCase()
+        + claim.state().name().toLowerCase(Locale.ROOT)
         + " "
         + claim.run()
         + "."

@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.node.Message;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Texts for all messages and events.
@@ -42,7 +43,7 @@ final class Words {
   String of(Event event) {
     return switch (event) {
       case Event.MemberChanged e ->
-          "holds " + names.node(e.node()) + " " + e.state().name().toLowerCase();
+          "holds " + names.node(e.node()) + " " + e.state().name().toLowerCase(Locale.ROOT);
       case Event.Isolated(boolean isolated) -> isolated ? "is isolated" : "is no longer isolated";
       case Event.MapAdopted(long epoch) -> "adopts map " + epoch;
       case Event.LeaseHeld() -> "may vote";

@@ -51,7 +51,7 @@ class CrowdsTest {
   @CsvSource({"2, -1", "2, 0", "2, 2", "64, -1", "64, 0", "64, 1", "1000, -1", "1000, 0"})
   void noClientFailsAndAllAreServedAboutEqually(int clients, int dead) {
     if (dead >= 0) {
-      cluster.crash(voters.remove(dead));
+      cluster.crash(voters.remove(/* index */ dead));
     }
     int[] served = startAdding(clients);
     cluster.await(

@@ -248,8 +248,8 @@ class WorldTest {
     world.run(SECOND);
     List<Long> numbers = toy(world, 1).numbers();
     long different = numbers.stream().distinct().count();
-    assertEquals(800, different, 50);
-    assertEquals(160, numbers.size() - different, 50);
+    assertEquals(800, different, 50.0);
+    assertEquals(160, numbers.size() - different, 50.0);
     assertNotEquals(numbers.stream().sorted().toList(), numbers);
     assertEquals(1_000, world.network().packetsFrom(0));
   }

@@ -140,6 +140,7 @@ class SpaceReclaimerTest {
   private void awaitBelow(int mebibytes) {
     await()
         .atMost(WaitLimit.MAX_WAIT)
-        .untilAsserted(() -> assertTrue(filled.bytes() < mebibytes * MIB, "" + filled.bytes()));
+        .untilAsserted(
+            () -> assertTrue(filled.bytes() < (long) mebibytes * MIB, "" + filled.bytes()));
   }
 }

@@ -87,7 +87,7 @@ class ClaimCodecTest {
     refused("node", wire -> wire.setSubject(0));
     refused("run", wire -> wire.setRun(0));
     refused("incarnation", wire -> wire.setIncarnation(-1));
-    refused("state", wire -> wire.setStateValue(0));
+    refused("state", wire -> wire.clearState());
     refused("duration", wire -> wire.setAbsenceMillis(-1));
     refused("duration", wire -> wire.setAbsenceMillis(Long.MAX_VALUE));
     refused("address", wire -> wire.getMetadataBuilder().getAddressBuilder().setPort(0));

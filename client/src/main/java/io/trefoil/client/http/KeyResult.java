@@ -12,7 +12,7 @@ public sealed interface KeyResult {
    * The operation was done.
    *
    * @param answer the answer to the whole request
-   * @param outcome the operation's element in the answer's list {@code outcomes}
+   * @param outcome the operation's element in the answer's list of outcomes
    */
   record Done(Answer.Done answer, JsonNode outcome, int repetitions) implements KeyResult {
 

@@ -88,7 +88,7 @@ final class ReplicaPlanner {
       IntStream.range(0, sets.size())
           .boxed()
           .filter(partition -> isDue(partition, sets.get(partition)))
-          .sorted(Comparator.comparing(partition -> urgency(sets.get(partition))))
+          .sorted(Comparator.comparingInt(partition -> urgency(sets.get(partition))))
           .limit(Math.max(0, policy.movesAtOnce() - moving))
           .forEach(
               partition -> {

@@ -80,7 +80,7 @@ final class ProposerChoice {
     long failoverNanos = Math.max(MIN_FAILOVER_NANOS, totalNanos / 2);
     long nanos = timeoutNanos(tried.getLast()) * tried.size();
     int mayBeDead = (voters.old().size() - 1) / 2;
-    return tried.size() <= mayBeDead ? Math.min(nanos, failoverNanos / (2 * mayBeDead)) : nanos;
+    return tried.size() <= mayBeDead ? Math.min(nanos, failoverNanos / (2L * mayBeDead)) : nanos;
   }
 
   /// Records that a proposer has answered a batch, and updates the estimate of its timeout.

@@ -131,10 +131,10 @@ public final class ReplicaDigest {
     long position = RingPosition.of(key);
     long hash = BucketSums.hash(position, register.copiedIn(epoch));
     latest[BucketSums.bucket(key, position)] += times * hash;
-    loose += times * loose(key, register);
+    loose += (long) times * loose(key, register);
     if (register.record().filter(record -> record.value().isPresent()).isPresent()) {
       keys += times;
-      bytes += times * new StoredRegister(key, register).bytes();
+      bytes += (long) times * new StoredRegister(key, register).bytes();
     }
     return hash;
   }

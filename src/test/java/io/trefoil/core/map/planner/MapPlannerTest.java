@@ -875,7 +875,6 @@ final class MapPlannerTest {
   }
 
   private static MapPolicy waiting() {
-    var policy = MapPolicy.DEFAULT;
     return new MapPolicy(
         LONG.minusSeconds(1), SHORT, Duration.ofSeconds(10), MajorityLoss.WAIT, LONG, 256);
   }

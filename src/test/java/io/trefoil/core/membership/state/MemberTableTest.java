@@ -153,10 +153,6 @@ class MemberTableTest {
     return plain.values().stream().filter(c -> c.state() == state).count();
   }
 
-  private static boolean isLive(Claim claim) {
-    return !MemberTable.isDeadOrLeft(claim.state());
-  }
-
   private static List<Claim> sorted(List<Claim> claims) {
     return claims.stream().sorted(Comparator.comparing(Claim::subject)).toList();
   }

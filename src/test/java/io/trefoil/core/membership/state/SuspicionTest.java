@@ -29,7 +29,7 @@ class SuspicionTest {
     "5, 2, 1000"
   })
   void timeoutFollowsTheFormula(int c, int k, long expected) {
-    assertEquals(expected, Suspicion.timeoutNanos(c, k, 1_000, 6_000), 1);
+    assertEquals(expected, Suspicion.timeoutNanos(c, k, 1_000, 6_000), 1.0);
   }
 
   @Test

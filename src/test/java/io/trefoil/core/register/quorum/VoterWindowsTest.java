@@ -37,13 +37,13 @@ class VoterWindowsTest {
     for (int round = 0; round < 20; round++) {
       for (NodeId voter : new NodeId[] {VOTER, OTHER}) {
         for (int question = 0; question < 20; question++) {
-          send(voter, question, round * 400);
+          send(voter, question, round * 400L);
         }
         for (int question = 0; question < 20; question++) {
-          answer(voter, question, (round + 1) * 400);
+          answer(voter, question, (round + 1) * 400L);
         }
       }
-      windows.sweep((round + 1) * 400 * MILLI);
+      windows.sweep((round + 1) * 400L * MILLI);
     }
 
     assertFalse(windows.isBehind(VOTER));

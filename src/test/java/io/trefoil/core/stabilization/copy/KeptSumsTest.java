@@ -33,7 +33,7 @@ class KeptSumsTest {
     finish(kept.begin(0, List.of()), () -> {});
     for (int draw = 2; draw < 2_000; draw++) {
       String key = "k" + random.nextInt(50);
-      long epoch = 1 + random.nextInt(2);
+      long epoch = 1L + random.nextInt(2);
       Register held = disk.getOrDefault(new Key(key), Register.EMPTY);
       write(
           key,

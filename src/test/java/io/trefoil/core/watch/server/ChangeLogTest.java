@@ -45,7 +45,7 @@ class ChangeLogTest {
       log.add(change(i, key), true);
     }
     long kept = log.end() - log.first() + 1;
-    assertEquals((20 << 20) / (2 * 512 + 250), kept, 1);
+    assertEquals((20 << 20) / (2 * 512 + 250.0), kept, 1.0);
   }
 
   @Test
