@@ -49,6 +49,8 @@
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <os-plugin.version>1.7.1</os-plugin.version>
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
+    <error-prone.version>2.53.0</error-prone.version>
+    <clean-plugin.version>3.5.0</clean-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
@@ -152,6 +154,11 @@
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <!-- @GuardedBy. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -544,7 +551,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>info.picocli</groupId>
                   <artifactId>picocli-codegen</artifactId>
@@ -725,7 +732,7 @@
   </build>
 
   <profiles>
-    <!-- ./mvnw verify -Pfull: every test, also those of the libraries and the example. -->
+    <!-- ./mvnw verify -Pfull: Error Prone and every test, also those of the libraries and the example. -->
     <profile>
       <id>full</id>
       <properties>
@@ -771,6 +778,48 @@
               </execution>
             </executions>
           </plugin>
+          <!-- Maven does not compile again when only the compiler's options change. Without these lists it does. -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <version>${clean-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>force-analysis</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne @${project.basedir}/.mvn/error-prone.args</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-invoker-plugin</artifactId>
             <executions>
@@ -783,6 +832,9 @@
                 </goals>
                 <configuration>
                   <skipInvocation>${trefoil.skip-projects}</skipInvocation>
+                  <profiles>
+                    <profile>full</profile>
+                  </profiles>
                   <pomIncludes combine.children="append">
                     <pomInclude>examples/*/pom.xml</pomInclude>
                   </pomIncludes>

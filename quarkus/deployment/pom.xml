@@ -94,7 +94,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>io.quarkus</groupId>
                   <artifactId>quarkus-extension-processor</artifactId>

@@ -1,5 +1,6 @@
 package io.trefoil.lua;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,6 +20,8 @@ public final class LuaLibrary {
   static final String SANDBOX = "lua/sandbox.lua";
 
   private static volatile Path preferred;
+
+  @GuardedBy("LuaLibrary.class")
   private static SymbolLookup loaded;
 
   private LuaLibrary() {}

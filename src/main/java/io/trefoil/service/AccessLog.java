@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Counter;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.Need;
@@ -51,6 +52,7 @@ public class AccessLog {
 
   /// Each client with a token has its own log limits, so that another client's flood cannot hide
   /// its refusals. The most recently refused client comes last.
+  @GuardedBy("this")
   private final SequencedMap<String, ClientLimits> clients = new LinkedHashMap<>();
 
   /// Limits the lines about reads by operators. A backup would cause one for each page.

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.model.Check;
 import io.trefoil.service.problem.ProblemException;
 import java.util.HashMap;
@@ -43,8 +44,10 @@ public final class Budget {
   private final Refusals refusals;
 
   /// How much each client holds, if it holds anything.
+  @GuardedBy("this")
   private final Map<String, Long> held = new HashMap<>();
 
+  @GuardedBy("this")
   private long used;
 
   private Budget(String name, long capacity, boolean isMemory) {
@@ -101,7 +104,11 @@ public final class Budget {
   /// The part of the budget that one request or connection holds. It must be closed.
   public final class Hold implements AutoCloseable {
     private final String client;
+
+    @GuardedBy("Budget.this")
     private long size;
+
+    @GuardedBy("Budget.this")
     private boolean isClosed;
 
     private Hold(String client) {
@@ -170,6 +177,7 @@ public final class Budget {
     }
 
     /// @param needed the room that is required to grow
+    @GuardedBy("Budget.this")
     private boolean resize(long wanted, long needed, Purpose purpose) {
       boolean isOnly = held.getOrDefault(client, 0L) == size;
       boolean fits = !isClosed && (wanted <= size || needed <= room(purpose, isOnly));
@@ -181,6 +189,7 @@ public final class Budget {
 
     /// @param isOnly whether the client has no other hold. Its only hold may exceed the share, or
     ///   else a node with small limits would refuse a large request even when idle
+    @GuardedBy("Budget.this")
     private long room(Purpose purpose, boolean isOnly) {
       long own = held.getOrDefault(client, 0L);
       if (isMemory) {
@@ -190,6 +199,7 @@ public final class Budget {
       return isOnly ? capacity - used : (capacity - used + own) / 2 - own;
     }
 
+    @GuardedBy("Budget.this")
     private void set(long wanted) {
       Check.that(wanted >= 0, "a hold gives back no more than it has taken");
       if (wanted != size) {

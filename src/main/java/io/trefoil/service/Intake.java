@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.core.admission.AdaptiveLimit;
@@ -39,14 +40,18 @@ final class Intake {
 
   private final Vertx vertx;
   private final Refusals refusals = new Refusals("bulky-requests");
+
+  @GuardedBy("this")
   private final FairLimiter<Place> limiter =
       new FairLimiter<>(
           new AdaptiveLimit(TARGET, 1, 1, MAX_SLOTS),
           place -> AdaptiveLimit.weightOf(place.request.bytes()));
 
   /// The requests that wait, or are under way.
+  @GuardedBy("this")
   private final Set<Place> places = new LinkedHashSet<>();
 
+  @GuardedBy("this")
   private boolean isCheckDue;
 
   /// One request, from its head to its answer.
@@ -124,6 +129,7 @@ final class Intake {
     }
   }
 
+  @GuardedBy("this")
   private void admitNext(long now) {
     for (var next = limiter.poll(now); next.isPresent(); next = limiter.poll(now)) {
       Place place = next.get().work();
@@ -138,6 +144,7 @@ final class Intake {
     }
   }
 
+  @GuardedBy("this")
   private void checkSoon() {
     if (!isCheckDue && !(places.isEmpty() && limiter.isCalm())) {
       isCheckDue = true;
@@ -166,6 +173,7 @@ final class Intake {
     checkSoon();
   }
 
+  @GuardedBy("this")
   private void refuseIfLate(Place place, long now) {
     if (place.isLate(now)) {
       UniEmitter<? super Void> turn = place.turn;

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Vertx;
@@ -39,6 +40,7 @@ final class RateLimit {
 
   /// For each client, the time on [System#nanoTime] at which the rate will have paid for all its
   /// operations so far. The least recently used client is first.
+  @GuardedBy("this")
   private final SequencedMap<String, Long> dueNanos = new LinkedHashMap<>(16, 0.75f, true);
 
   /// @param perSecond the operations per second of one client; empty for no limit
@@ -107,6 +109,7 @@ final class RateLimit {
         : (int) Math.max(1, BURST_NANOS / nanosPerOperation);
   }
 
+  @GuardedBy("this")
   private long aheadNanos(String client, long nowNanos) {
     return Math.max(0, dueNanos.getOrDefault(client, nowNanos) - nowNanos);
   }

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -41,7 +42,11 @@ final class ReadMemory {
   private final Budget budget;
   private final long largestValue;
   private final Duration timeout;
+
+  @GuardedBy("this")
   private final SequencedSet<Share> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
   private boolean isCheckDue;
 
   /// @param timeout how long a request waits for memory

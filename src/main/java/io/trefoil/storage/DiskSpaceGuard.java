@@ -1,5 +1,6 @@
 package io.trefoil.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -30,7 +31,11 @@ public final class DiskSpaceGuard {
   private final long reserveBytes;
   private final LongSupplier nanos;
   private volatile boolean isSpareRefused;
+
+  @GuardedBy("this")
   private DiskSpace space;
+
+  @GuardedBy("this")
   private long measuredAt;
 
   /// A guard for the disk of a directory.
@@ -99,6 +104,7 @@ public final class DiskSpaceGuard {
     return space;
   }
 
+  @GuardedBy("this")
   private void measure() throws IOException {
     measuredAt = nanos.getAsLong();
     space = new DiskSpace(disk.getTotalSpace(), disk.getUsableSpace(), reserveBytes);

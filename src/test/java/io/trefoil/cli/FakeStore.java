@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trefoil.Ports;
@@ -30,7 +31,10 @@ public final class FakeStore implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, byte[]> values = new ConcurrentHashMap<>();
   private final Map<String, Reply> failingOperations = new ConcurrentHashMap<>();
+
+  @GuardedBy("scripted")
   private final Queue<Reply> scripted = new ArrayDeque<>();
+
   private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
 
   private final List<Integer> batchSizes = Collections.synchronizedList(new ArrayList<>());

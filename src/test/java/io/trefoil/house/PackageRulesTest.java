@@ -240,7 +240,12 @@ class PackageRulesTest {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
-                within("client"), "java..", "javax.net.ssl", "com.fasterxml.jackson.."))
+                within("client"),
+                "java..",
+                "javax.net.ssl",
+                "com.fasterxml.jackson..",
+                // Only the compiler needs these annotations.
+                "com.google.errorprone.annotations.."))
         .check(MainClasses.ALL);
   }
 

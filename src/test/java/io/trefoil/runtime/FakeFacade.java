@@ -215,7 +215,7 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
-  public Uni<ClusterView> cluster() {
+  public synchronized Uni<ClusterView> cluster() {
     return unlessItFails(cluster);
   }
 
@@ -240,7 +240,7 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
-  public Uni<RingView> ring() {
+  public synchronized Uni<RingView> ring() {
     return unlessItFails(Optional.of(ring));
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.ScanPage;
@@ -18,11 +19,15 @@ import java.util.concurrent.TimeUnit;
 /// reads may need a thread, and everything can fail.
 public final class SlowStore implements Store {
 
-  /// Itself for one thread only: guarded by this.
+  @GuardedBy("this")
   private final MemoryStore kept = new MemoryStore(() -> 5);
 
+  @GuardedBy("this")
   private final List<Integer> commits = new ArrayList<>();
+
+  @GuardedBy("this")
   private final List<Boolean> durable = new ArrayList<>();
+
   private final Semaphore begun = new Semaphore(0);
   private final CountDownLatch synced = new CountDownLatch(1);
   private volatile CountDownLatch gate = new CountDownLatch(0);
@@ -89,7 +94,7 @@ public final class SlowStore implements Store {
   }
 
   @Override
-  public RecoveredState recovered() {
+  public synchronized RecoveredState recovered() {
     return kept.recovered();
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +28,7 @@ final class KeyQueues {
   private static final int BACKOFF_ATTEMPTS = 32;
 
   /** The paces of the most recently used keys. Only the thread whose turn it is uses a pace. */
+  @GuardedBy("this")
   private final Map<String, UpdatePace> paces = new LinkedHashMap<>(16, 0.75f, true);
 
   private final Map<String, Slot> slots = new ConcurrentHashMap<>();

@@ -1,5 +1,6 @@
 package io.trefoil.api.access;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;
@@ -14,7 +15,11 @@ final class RenewedContext<T> extends SslContext {
 
   private final Supplier<T> source;
   private final Function<T, SslContext> maker;
+
+  @GuardedBy("this")
   private T madeOf;
+
+  @GuardedBy("this")
   private SslContext made;
 
   RenewedContext(Supplier<T> source, Function<T, SslContext> maker) {

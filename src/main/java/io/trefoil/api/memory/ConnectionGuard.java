@@ -1,5 +1,6 @@
 package io.trefoil.api.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.channel.Channel;
 import io.quarkus.runtime.configuration.MemorySize;
@@ -19,8 +20,10 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
 
   /// Created with the first connection, because the configuration is not available yet when Netty
   /// loads this class.
+  @GuardedBy("this")
   private AddressLimit addresses;
 
+  @GuardedBy("this")
   private HttpServerOptions options;
 
   private static int setting(String key, int otherwise) {

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// missing if this process is killed. Safe for many threads.
 public final class KeyLog implements AutoCloseable {
 
+  @GuardedBy("this")
   private final Writer writer;
 
   private KeyLog(Writer writer) {

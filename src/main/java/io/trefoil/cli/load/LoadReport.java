@@ -2,6 +2,7 @@ package io.trefoil.cli.load;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.cli.console.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,14 +24,30 @@ public final class LoadReport {
   private static final double MICROS_PER_MILLI = 1000;
   private static final double NANOS_PER_SECOND = 1e9;
 
+  @GuardedBy("this")
   private final Map<RecordOutcome, Long> counts = new EnumMap<>(RecordOutcome.class);
+
+  @GuardedBy("this")
   private final Map<RecordOutcome, List<String>> examples = new EnumMap<>(RecordOutcome.class);
+
+  @GuardedBy("this")
   private final Map<String, Long> lost = new TreeMap<>();
+
+  @GuardedBy("this")
   private final Histogram micros = new Histogram(MAX_MICROS, 3);
+
   private final long started = System.nanoTime();
+
+  @GuardedBy("this")
   private long nanos;
+
+  @GuardedBy("this")
   private long repetitions;
+
+  @GuardedBy("this")
   private long empty;
+
+  @GuardedBy("this")
   private long carriageReturns;
 
   /// Counts one result.
@@ -152,6 +169,7 @@ public final class LoadReport {
     }
   }
 
+  @GuardedBy("this")
   private double seconds() {
     long elapsed = nanos == 0 ? System.nanoTime() - started : nanos;
     return Math.max(elapsed, 1) / NANOS_PER_SECOND;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
@@ -39,12 +40,25 @@ final class LoadState implements AutoCloseable {
   private final Console console;
   private final String input;
   private final ScheduledExecutorService saver = Executors.newSingleThreadScheduledExecutor();
+
+  @GuardedBy("this")
   private final Set<Long> open = new TreeSet<>();
+
   private volatile Optional<Path> file;
+
+  @GuardedBy("this")
   private long next = 1;
+
+  @GuardedBy("this")
   private long written;
+
+  @GuardedBy("this")
   private long failures;
+
+  @GuardedBy("this")
   private boolean isContinued;
+
+  @GuardedBy("this")
   private boolean hasChanged;
 
   private LoadState(Console console, Optional<Path> file, String input) {

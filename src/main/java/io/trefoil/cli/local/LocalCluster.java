@@ -1,5 +1,6 @@
 package io.trefoil.cli.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import java.io.IOException;
@@ -22,7 +23,10 @@ public final class LocalCluster implements AutoCloseable {
       CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
   private final ReadinessPoll readinessPoll = new ReadinessPoll();
+
+  @GuardedBy("this")
   private final List<ChildProcess> children = new ArrayList<>();
+
   private final Duration stopTimeout;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile BiConsumer<ChildProcess, Integer> ended = (_, _) -> {};
@@ -142,6 +146,7 @@ public final class LocalCluster implements AutoCloseable {
     return child;
   }
 
+  @GuardedBy("this")
   private ChildProcess named(String name) {
     List<String> names = children.stream().map(LocalCluster::name).toList();
     if (!names.contains(name)) {

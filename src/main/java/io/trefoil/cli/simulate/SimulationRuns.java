@@ -2,6 +2,7 @@ package io.trefoil.cli.simulate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.simulation.Report;
 import java.time.Duration;
@@ -14,14 +15,30 @@ final class SimulationRuns {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
+  @GuardedBy("this")
   private final List<Report> violated = new ArrayList<>();
+
   private final long begun = System.nanoTime();
+
+  @GuardedBy("this")
   private Report last;
+
+  @GuardedBy("this")
   private long runs;
+
+  @GuardedBy("this")
   private long events;
+
+  @GuardedBy("this")
   private long packets;
+
+  @GuardedBy("this")
   private long histories;
+
+  @GuardedBy("this")
   private int beyondHelp;
+
+  @GuardedBy("this")
   private Duration virtualTime = Duration.ZERO;
 
   /// Adds a run.
@@ -50,12 +67,12 @@ final class SimulationRuns {
   }
 
   /// The run that ended last.
-  Report last() {
+  synchronized Report last() {
     return last;
   }
 
   /// The summary as text.
-  List<String> lines() {
+  synchronized List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(
         ("%,d runs, %,d violated: %,d events, %,d packets, %,d histories,"
@@ -82,7 +99,7 @@ final class SimulationRuns {
   }
 
   /// The summary as JSON.
-  ObjectNode json() {
+  synchronized ObjectNode json() {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
@@ -107,6 +124,7 @@ final class SimulationRuns {
     return json;
   }
 
+  @GuardedBy("this")
   private List<String> seeds() {
     return violated.stream()
         .map(report -> Long.toString(report.settings().seed()))

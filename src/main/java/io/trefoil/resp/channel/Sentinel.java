@@ -1,5 +1,6 @@
 package io.trefoil.resp.channel;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.redis.Bytes;
@@ -39,14 +40,22 @@ public final class Sentinel {
 
   private final NodeFacade node;
   private final Broker broker;
+
+  @GuardedBy("this")
   private Optional<Address> own = Optional.empty();
+
+  @GuardedBy("this")
   private long readySinceMillis = NOT_READY;
+
+  @GuardedBy("this")
   private int seconds;
 
   /// The nodes that answered when this node last had a quorum, the best first.
+  @GuardedBy("this")
   private List<Server> known = List.of();
 
   /// The master at that time.
+  @GuardedBy("this")
   private Optional<Address> master = Optional.empty();
 
   public Sentinel(NodeFacade node, Broker broker) {
@@ -68,6 +77,7 @@ public final class Sentinel {
     }
   }
 
+  @GuardedBy("this")
   private void updateReadiness() {
     readySinceMillis =
         node.readiness().ready()
@@ -116,9 +126,10 @@ public final class Sentinel {
 
   /// The other nodes that have answered lately.
   public synchronized List<Address> others() {
+    Optional<Address> self = own;
     return known.stream()
         .map(Server::address)
-        .filter(each -> !own.equals(Optional.of(each)))
+        .filter(each -> !self.equals(Optional.of(each)))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -73,9 +74,16 @@ public class NodeLauncher {
   private final NodeStatus status;
   private final MeterRegistry meters;
   private final OpenTelemetry telemetry;
+
+  @GuardedBy("this")
   private final List<LogQueue> logs = new ArrayList<>();
+
   private NodeConfiguration configuration;
+
+  @GuardedBy("this")
   private NodeLoop node;
+
+  @GuardedBy("this")
   private boolean isStopping;
 
   /// A launcher of one node.
@@ -229,7 +237,7 @@ public class NodeLauncher {
             });
   }
 
-  private Future<Void> stopNode() {
+  private synchronized Future<Void> stopNode() {
     NodeLoop running = node;
     node = null;
     return running == null ? Future.succeededFuture() : running.stop();

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.observe;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.OptionalLong;
 
@@ -9,8 +10,14 @@ public final class LogLimit {
 
   private final long intervalNanos;
   private final int most;
+
+  @GuardedBy("this")
   private int written;
+
+  @GuardedBy("this")
   private long dueNanos;
+
+  @GuardedBy("this")
   private long leftOut;
 
   /// A limit that lets the first message through.

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.settings;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.files.FileErrors;
@@ -60,9 +61,12 @@ public final class LiveSetting<T> implements Supplier<T> {
 
   private final Optional<Source<T>> source;
   private volatile T value;
+
+  @GuardedBy("this")
   private List<String> lines = List.of();
 
   /// The lines at the last look.
+  @GuardedBy("this")
   private List<String> seen;
 
   /// What was last wrong with the file; empty if nothing is. It is logged once.

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.view;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.trefoil.runtime.view.ClusterView.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -149,6 +150,7 @@ final class UnservedRequests {
     return member.load().orElseThrow();
   }
 
+  @FormatMethod
   private static String format(String text, Object... values) {
     return String.format(Locale.ROOT, text, values);
   }

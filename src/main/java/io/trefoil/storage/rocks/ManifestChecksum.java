@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -27,7 +28,11 @@ final class ManifestChecksum {
   private static final int BYTES = 3 * Long.BYTES;
 
   private final Path folder;
+
+  @GuardedBy("this")
   private long length;
+
+  @GuardedBy("this")
   private long number;
 
   /// @param folder the database's

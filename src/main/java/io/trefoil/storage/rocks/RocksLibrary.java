@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import org.rocksdb.util.Environment;
 /// executable would contain the names for the machine that it was built on.
 public final class RocksLibrary {
 
+  @GuardedBy("RocksLibrary.class")
   private static boolean isLoaded;
 
   private RocksLibrary() {}

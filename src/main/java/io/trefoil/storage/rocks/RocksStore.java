@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -82,7 +83,10 @@ public final class RocksStore implements Store {
   /// What the cache must learn once the running commit is in the database.
   private final List<Runnable> cacheUpdates = new ArrayList<>();
 
+  @GuardedBy("this")
   private boolean isReclaimRefused;
+
+  @GuardedBy("this")
   private boolean isClosed;
 
   private RocksStore(

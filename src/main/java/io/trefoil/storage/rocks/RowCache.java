@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.ring.RingPosition;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -39,9 +40,12 @@ final class RowCache {
   private static final int MAX_ENTRY_BYTES = BUCKET_BYTES / 4;
 
   private final ByteBuffer memory;
+
+  @GuardedBy("this")
   private final Bucket[] buckets;
 
   /// Counts the updates.
+  @GuardedBy("this")
   private long updates;
 
   /// @param bytes its size; it takes at least one bucket
@@ -107,6 +111,7 @@ final class RowCache {
     return memory.capacity();
   }
 
+  @GuardedBy("this")
   private Bucket bucketOf(long hash) {
     return buckets[Math.floorMod((int) (hash >>> Integer.SIZE), buckets.length)];
   }

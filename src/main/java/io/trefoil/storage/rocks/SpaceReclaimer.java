@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -39,16 +40,24 @@ final class SpaceReclaimer {
   private final RocksDatabase database;
 
   /// How far the data is below its largest size since the last compaction, in bytes.
+  @GuardedBy("this")
   private long shrunk;
 
   /// The value of [#shrunk] that the next start would find.
+  @GuardedBy("this")
   private long recorded;
 
   /// The bytes that were replaced or deleted since the last compaction.
+  @GuardedBy("this")
   private long replaced;
 
+  @GuardedBy("this")
   private long changedInPeriod;
+
+  @GuardedBy("this")
   private long changedSinceFlush;
+
+  @GuardedBy("this")
   private int shrunkPeriods;
 
   /// What one period calls for.
@@ -106,6 +115,7 @@ final class SpaceReclaimer {
 
   /// A value that was replaced by one of its size takes space only as long as the new one is above
   /// the last level.
+  @GuardedBy("this")
   private Action endPeriod(RocksDatabase.TableBytes tables) {
     boolean isQuiet = changedInPeriod < QUIET_BYTES;
     changedInPeriod = 0;

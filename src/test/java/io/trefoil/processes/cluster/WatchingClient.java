@@ -1,5 +1,6 @@
 package io.trefoil.processes.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.client.Change;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Trefoil;
@@ -16,8 +17,11 @@ import java.util.stream.Collectors;
 public final class WatchingClient implements AutoCloseable, WatchListener {
 
   private final Trefoil client;
+
+  @GuardedBy("copy")
   private final Map<String, String> copy = new TreeMap<>();
 
+  @GuardedBy("copy")
   private int beginnings;
 
   /// Begins to watch.

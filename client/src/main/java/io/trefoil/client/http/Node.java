@@ -1,5 +1,6 @@
 package io.trefoil.client.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -48,12 +49,21 @@ final class Node {
   volatile long nextLookupAt = System.nanoTime();
 
   private final Function<Node, CompletableFuture<Sign>> prober;
+
+  @GuardedBy("this")
   private CompletableFuture<Sign> probe = CompletableFuture.completedFuture(Sign.READY);
+
+  @GuardedBy("this")
   private long probedAt = System.nanoTime() - QUIET;
+
   private volatile long heardAt = probedAt;
   private volatile long timedOutAt = probedAt;
   private volatile boolean isSuspect;
+
+  @GuardedBy("this")
   private long pausedAt = probedAt;
+
+  @GuardedBy("this")
   private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {

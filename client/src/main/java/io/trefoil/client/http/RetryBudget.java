@@ -1,5 +1,6 @@
 package io.trefoil.client.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.LongSupplier;
 
 /**
@@ -17,7 +18,11 @@ final class RetryBudget {
   private static final double NANOS_PER_TOKEN = 1e8;
 
   private final LongSupplier nanoTime;
+
+  @GuardedBy("this")
   private double tokens = CAPACITY;
+
+  @GuardedBy("this")
   private long refilledAt;
 
   RetryBudget(LongSupplier nanoTime) {
@@ -47,6 +52,7 @@ final class RetryBudget {
     add(TOKENS_PER_SUCCESS);
   }
 
+  @GuardedBy("this")
   private void add(double more) {
     tokens = Math.min(CAPACITY, tokens + more);
   }

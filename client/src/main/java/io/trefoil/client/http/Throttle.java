@@ -1,5 +1,6 @@
 package io.trefoil.client.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -48,11 +49,23 @@ public final class Throttle {
   private final int maxRequests;
   private final int maxBatchSize;
   private final LongSupplier nanoTime;
+
+  @GuardedBy("this")
   private double limit;
+
+  @GuardedBy("this")
   private long inFlight;
+
+  @GuardedBy("this")
   private boolean wasRefused;
+
+  @GuardedBy("this")
   private long refusedAt;
+
+  @GuardedBy("this")
   private long decreasedAt;
+
+  @GuardedBy("this")
   private long progressAt;
 
   /**
@@ -143,6 +156,7 @@ public final class Throttle {
    * A job with large values has far fewer operations in flight than the limit allows. Halving only
    * the limit would not slow such a job down.
    */
+  @GuardedBy("this")
   private void decrease(long sentAt) {
     if (sentAt - decreasedAt >= 0) {
       decreasedAt = nanoTime.getAsLong();
@@ -150,6 +164,7 @@ public final class Throttle {
     }
   }
 
+  @GuardedBy("this")
   private void setLimit(double wanted) {
     limit = Math.min(Math.max(wanted, MIN_LIMIT), (double) maxRequests * maxBatchSize);
   }

@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup.file;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.cli.backup.proto.BackupProto.Entry;
 import io.trefoil.cli.backup.proto.BackupProto.Head;
@@ -27,7 +28,11 @@ public final class RecordsWriter implements AutoCloseable {
   private final FileChannel channel;
   private final MessageDigest digest = DigestUtils.getSha256Digest();
   private final OutputStream out;
+
+  @GuardedBy("this")
   private long records;
+
+  @GuardedBy("this")
   private long bytes;
 
   private RecordsWriter(Path file, FileChannel channel) {
@@ -71,7 +76,7 @@ public final class RecordsWriter implements AutoCloseable {
   }
 
   /// Completes the file and gives it its final name.
-  public FileSummary finish() throws IOException {
+  public synchronized FileSummary finish() throws IOException {
     Tail tail = Tail.newBuilder().setRecords(records).setBytes(bytes).build();
     write(Entry.newBuilder().setTail(tail).build());
     out.flush();
