@@ -36,6 +36,9 @@ public final class SlowStore implements Store {
   private volatile boolean holdsScans;
   private volatile String reader = "";
 
+  /// What [#sync] throws; null for nothing.
+  public volatile Exception syncFailure;
+
   /// The partitions that are known to be damaged.
   public final List<Integer> leftOut = new ArrayList<>();
 
@@ -110,8 +113,12 @@ public final class SlowStore implements Store {
   }
 
   @Override
-  public void sync() {
-    synced.countDown();
+  public void sync() throws IOException {
+    switch (syncFailure) {
+      case null -> synced.countDown();
+      case IOException refused -> throw refused;
+      default -> throw (RuntimeException) syncFailure;
+    }
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import org.jboss.logging.Logger;
 
 /// Carries out a node's storage effects without blocking its event loop.
 ///
@@ -36,6 +37,8 @@ import java.util.concurrent.RejectedExecutionException;
 ///
 /// All methods but [#close] are called on the event loop.
 public final class CommitLoop implements AutoCloseable {
+
+  private static final Logger LOG = Logger.getLogger(CommitLoop.class);
 
   private static final int READERS = 2;
 
@@ -190,7 +193,7 @@ public final class CommitLoop implements AutoCloseable {
     } catch (DamagedRegisterException damaged) {
       onLoop(() -> unreadable(requestId, damaged));
     } catch (IOException | RuntimeException | Error failure) {
-      failed(String.valueOf(failure.getMessage()));
+      failed(failure);
     }
   }
 
@@ -211,7 +214,7 @@ public final class CommitLoop implements AutoCloseable {
             unreadable(requestId, damaged);
           });
     } catch (IOException | RuntimeException | Error failure) {
-      failed(String.valueOf(failure.getMessage()));
+      failed(failure);
     }
   }
 
@@ -256,8 +259,14 @@ public final class CommitLoop implements AutoCloseable {
     beginReads();
   }
 
-  /// Called on any thread.
-  private void failed(String reason) {
+  /// Called on any thread. An [IOException] explains itself. Anything else is a defect, which only
+  /// its stack trace explains.
+  private void failed(Throwable failure) {
+    boolean isDefect = !(failure instanceof IOException);
+    if (isDefect) {
+      LOG.error("The store has failed unexpectedly.", failure);
+    }
+    String reason = isDefect ? failure.toString() : String.valueOf(failure.getMessage());
     onLoop(
         () -> {
           if (!stopped) {

@@ -32,7 +32,7 @@ final class CommitThread {
   private final Store store;
   private final SyncPolicy policy;
   private final CommitListener listener;
-  private final Consumer<String> failed;
+  private final Consumer<Throwable> failed;
   private final BlockingQueue<List<PendingWrite>> waiting = new LinkedBlockingQueue<>();
   private final Thread thread;
   private long lastSync = System.nanoTime();
@@ -41,7 +41,8 @@ final class CommitThread {
   /// A thread that is not started yet.
   ///
   /// @param failed takes the reason when the store fails; then the thread ends
-  CommitThread(Store store, SyncPolicy policy, CommitListener listener, Consumer<String> failed) {
+  CommitThread(
+      Store store, SyncPolicy policy, CommitListener listener, Consumer<Throwable> failed) {
     this.store = store;
     this.policy = policy;
     this.listener = listener;
@@ -86,7 +87,7 @@ final class CommitThread {
       listener.committed(group, System.nanoTime() - start);
       return true;
     } catch (IOException | RuntimeException | Error failure) {
-      failed.accept(String.valueOf(failure.getMessage()));
+      failed.accept(failure);
       return false;
     }
   }
@@ -160,8 +161,8 @@ final class CommitThread {
       dirty = false;
       lastSync = System.nanoTime();
       return true;
-    } catch (IOException failure) {
-      failed.accept(failure.getMessage());
+    } catch (IOException | RuntimeException | Error failure) {
+      failed.accept(failure);
       return false;
     }
   }

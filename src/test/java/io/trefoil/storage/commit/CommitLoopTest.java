@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommitLoopTest {
 
@@ -248,6 +250,32 @@ class CommitLoopTest {
     loop.runReady();
 
     assertEquals(List.of("failed no space left"), journal.lines());
+  }
+
+  /// The writes are acknowledged already, and further ones must not be.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailedSyncInTheBackgroundStopsTheNode(boolean isDefect) {
+    close();
+    store.syncFailure = isDefect ? new NullPointerException() : new IOException("bad disk");
+    commits = new CommitLoop(store, SyncPolicy.every(Duration.ofMillis(1)), loop, journal);
+
+    commits.persist(1, Samples.write(0, "apple", 1));
+    loop.runUntil(() -> journal.lines().size() == 3);
+
+    assertEquals(
+        isDefect ? "failed java.lang.NullPointerException" : "failed bad disk",
+        journal.lines().getLast());
+  }
+
+  @Test
+  void aFailedScanIsNoEmptyPage() {
+    store.breakWith(new IOException("bad disk"));
+
+    commits.scan(1, new Selection.OfPartition(0, Optional.empty()), 1_000);
+    loop.runUntil(() -> !journal.lines().isEmpty());
+
+    assertEquals(List.of("failed bad disk"), journal.lines());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.trefoil.storage.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -354,6 +355,21 @@ class RocksStoreTest extends StoreContract {
         damage.getMessage());
     assertEquals(Register.EMPTY, store.load(1, new Key("pear")));
     assertEquals(List.of(1), reopen().recovered().damaged());
+  }
+
+  /// A key can be removed between the scan of the index and the read of its register.
+  @Test
+  void aListedKeyWhoseRegisterIsGoneIsNoDamage() throws Exception {
+    store.commit(List.of(Samples.write(1, "apple", 1), Samples.write(2, "pear", 2)), true);
+    store.close();
+    try (DataDirectory directory = DataDirectory.open(folder.resolve("one"));
+        RocksDatabase files = RocksDatabase.open(directory, 32 << 20)) {
+      files.db().delete(RegisterKey.of(1, APPLE));
+    }
+    reopen();
+
+    assertEquals(List.of("pear"), keys());
+    assertFalse(store.isDamaged());
   }
 
   /// Otherwise a list could lack the keys of a partition whose replica still counts for the node.

@@ -17,6 +17,7 @@ import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.runtime.host.WireStoreCodecs;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.DataDirectory;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
@@ -124,6 +126,32 @@ class StoreRepairTest {
 
     assertThrows(DamagedRegisterException.class, () -> store.scan(all, Integer.MAX_VALUE));
     assertTrue(store.isDamaged());
+  }
+
+  /// Otherwise a new replica or a backup would lack the keys behind the damage.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDamagedBlockIsNotTheEndOfItsPartition(boolean isInSnapshot) throws Exception {
+    FileDamage.BIT_IN_THE_MIDDLE.applyTo(table("default"));
+    RocksStore store = filled.reopen();
+    store.commit(List.of(new Write.OfSnapshot(new SnapshotWrite.Freeze(1))), false);
+    List<Integer> damaged = new ArrayList<>();
+
+    for (int partition = 0; partition < FilledStore.PARTITIONS; partition++) {
+      Selection all =
+          isInSnapshot
+              ? new Selection.InSnapshot(1, partition, "", Optional.empty(), KEYS)
+              : new Selection.OfPartition(partition, Optional.empty());
+      try {
+        assertEquals(
+            KEYS / FilledStore.PARTITIONS, store.scan(all, Integer.MAX_VALUE).registers().size());
+      } catch (DamagedRegisterException found) {
+        damaged.add(found.partition());
+      }
+    }
+
+    assertFalse(damaged.isEmpty());
+    assertEquals(damaged, assertRepaired());
   }
 
   @Test
