@@ -13,10 +13,12 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What docs/reference/http.md says of batches.
@@ -197,6 +199,40 @@ class BatchTest extends ApiTest {
       })
   void aBodyThatIsNoBatchIsRefused(String body) {
     assertProblem(request().body(body).post("/v1/kv:batch").then(), 400, "bad-request", "none");
+  }
+
+  /// A client relies on such a header, so it must not be ignored.
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/kv:batch, If-None-Match, *",
+    "/v1/kv:batch, Idempotency-Key, once",
+    TransactionResource.ROOT + ", If-None-Match, *",
+    TransactionResource.ROOT + ", Trefoil-Ack, all"
+  })
+  void aHeaderThatWouldNotProtectTheWritesIsRefused(String path, String header, String value) {
+    String body =
+        JsonObject.of("operations", List.of(operation("PUT", "a").put("value", "1"))).encode();
+
+    var answer = request().header(header, value).body(body).post(path).then();
+
+    assertProblem(answer, 400, "bad-request", "none");
+    assertEquals(List.of(), node.requests());
+  }
+
+  /// Half a character, a byte that is no UTF-8, and a condition that is not supported.
+  @ParameterizedTest
+  @ValueSource(strings = {"'\\ud800'", "'ÿ'", "'1', 'ifNoneMatch': '7'"})
+  void aWriteThatCannotBeDoneAsItWasSentIsRefused(String value) {
+    String body = "{'operations': [{'method': 'PUT', 'key': 'a', 'value': " + value + "}]}";
+
+    request()
+        .contentType("application/json")
+        .body(body.replace('\'', '"').getBytes(StandardCharsets.ISO_8859_1))
+        .post("/v1/kv:batch")
+        .then()
+        .body(containsString("urn:trefoil:problem:bad-request"));
+
+    assertEquals(List.of(), node.requests());
   }
 
   private static JsonObject operation(String method, String key) {

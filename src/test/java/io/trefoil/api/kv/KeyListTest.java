@@ -12,15 +12,22 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.Unavailable;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,5 +169,35 @@ class KeyListTest extends ApiTest {
   @CsvSource({"after=", "after=%ff", "prefix=%ff", "start=", "end=", "end=%ff"})
   void whatIsNoKeyIsRefused(String query) {
     assertProblem(request().get("/v1/kv?" + query).then(), 400, "bad-key", "none");
+  }
+
+  @Test
+  void aValueThatCannotBeReadFailsTheListingInsteadOfBeingLeftOut() {
+    put("large", "v".repeat(100_000));
+    failSecondStep();
+
+    assertEquals(503, request().get("/v1/kv?values=true").statusCode());
+  }
+
+  @Test
+  void aStreamThatBreaksOffEndsWithItsProblemAndNotLikeACompleteOne() {
+    for (int i = 0; i < 2_000; i++) {
+      var put = new Operation.Put(new Key("k" + i), Value.of(new byte[1]), new Condition.Always());
+      node.execute(Request.of(put), Source.HOST).await().indefinitely();
+    }
+    failSecondStep();
+
+    var lines = request().accept(ListQuery.LINES_TYPE).get("/v1/kv").asString().lines().toList();
+
+    assertEquals("k0", new JsonObject(lines.getFirst()).getString("key"));
+    var end = new JsonObject(lines.getLast());
+    assertEquals(Set.of("problem"), end.fieldNames());
+    assertEquals(503, end.getJsonObject("problem").getInteger("status"));
+  }
+
+  /// The node lists the first page, and fails whatever comes next.
+  private void failSecondStep() {
+    node.next(new Outcome.Found(Optional.empty(), 0));
+    node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of(new NodeId(7)))));
   }
 }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.RawResp;
+import io.trefoil.runtime.CapturedLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,19 @@ class CommandPipelineTest extends TestPort {
             "SET a x; INCR b; LPUSH b x; NONE; INCR b; GET a; STRLEN a; INCR b",
             "+OK; :1; -WRONGTYPE *; -ERR unknown command 'NONE'*; :2; x; :1; :3");
     assertEquals("Put a, Call b, Get a, Call b", operations());
+  }
+
+  /// No program ends as a snapshot does. Its writes may be applied, so they must not run again.
+  @Test
+  void aDefectIsLoggedAndAnsweredAsUnknown() throws IOException {
+    try (var log = new CapturedLog(ErrorReplies.class)) {
+      node.next(new Outcome.NoSnapshot());
+
+      start().expect("INCR a; INCR a; GET b", "-UNKNOWN *; -UNKNOWN *; nil");
+
+      assertEquals("Call a, Get b", operations());
+      assertEquals(1, log.causes.size());
+    }
   }
 
   @Test
