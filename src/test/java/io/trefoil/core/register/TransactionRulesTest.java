@@ -81,11 +81,11 @@ class TransactionRulesTest extends TransactionScript {
   /// Node 3 holds C and wants B. Node 4 holds B and wants C.
   @RuleTest(Rule.WOUND_YOUNGER)
   void twoTransactionsDoNotWaitForEachOther() {
-    var c = new Key("z");
-    long older = network.ask(3, transaction(add(A, 1), add(B, 1), add(c, 1)));
+
+    long older = network.ask(3, transaction(add(A, 1), add(B, 1), add(C, 1)));
     var late = step(Lock.class, B).and(packet -> RegisterNetwork.from(packet) == 3);
     network.deliver(late.negate());
-    long younger = network.ask(4, transaction(add(B, 1), add(c, 1)));
+    long younger = network.ask(4, transaction(add(B, 1), add(C, 1)));
     network.deliver(late.negate());
 
     committed(await(older, ALL));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.MachineNetwork;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
@@ -26,6 +27,8 @@ abstract class TransactionScript extends RegisterScript {
   static final Key A = new Key("a");
 
   static final Key B = KEY;
+  static final Key C = new Key("z");
+  static final Outcome TOO_LARGE = new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
   static final int[] ALL = {3, 4, 0, 1, 2};
 
   /// A client of another node than 3, while node 3 is silent.

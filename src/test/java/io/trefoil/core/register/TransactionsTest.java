@@ -39,8 +39,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Transactions together with failures, expiry, full disks, retries and their limits.
 class TransactionsTest extends TransactionScript {
-  private static final Outcome TOO_LARGE =
-      new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
 
   @Test
   void operationsSeeEarlierOnesAndGetTheVersionsThatReadsShow() {
@@ -287,12 +285,35 @@ class TransactionsTest extends TransactionScript {
   void transactionsMayUseAllVersionsThatALockReservesButNoMore() {
     Request[] most =
         Collections.nCopies(KeyLock.RESERVED_VERSIONS, add(A, 1)).toArray(Request[]::new);
+    var batches = collect(RegisterMessage.Submit.class);
     network.ask(3, transaction(most));
     network.ask(3, transaction(most));
     committed(ask(transaction(add(A, 1)), ALL));
+    assertEquals(3, batches.stream().filter(each -> each.lane() == Lane.LOCK).count());
 
     var tooMany = new OperationList(Collections.nCopies(most.length + 1, add(A, 1)));
     assertEquals(TOO_LARGE, ask(Request.of(tooMany), ALL));
     assertEquals(List.of("2001", ABSENT), balances(ALL));
+  }
+
+  @Test
+  void returnedValuesAreLimitedAndCountAsWrittenIfTheyMustBeRemembered() {
+    write(put(B, Value.MAX_BYTES), ALL);
+
+    committed(ask(transaction(get(B), get(B), get(B), get(B), put(A, Value.MAX_BYTES)), ALL));
+    assertEquals(TOO_LARGE, ask(transaction(get(B), get(B), get(B), get(B), get(B)), ALL));
+    assertEquals(TOO_LARGE, ask(once(transaction(get(B), put(A, 1))), ALL));
+  }
+
+  @Test
+  void withoutTheTimeATransactionMayKeepAnExpiryButNotSetOne() {
+    write(add(B, 1).expiringAfter(60_000), ALL);
+    network.site(3).clock.mapAdopted(ids(0, 1, 2, 3));
+
+    assertEquals(
+        new Outcome.NotDone(new Outcome.Reason.TimeUnknown()),
+        ask(transaction(put("new").expiringAfter(1_000)), ALL));
+    var done = (Outcome.Done) committed(ask(transfer(1), ALL)).getFirst();
+    assertEquals(2, done.acknowledgements());
   }
 }

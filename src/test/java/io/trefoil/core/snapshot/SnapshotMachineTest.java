@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
+import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.LockId;
@@ -26,6 +28,7 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Pause;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Paused;
 import io.trefoil.core.snapshot.protocol.SnapshotTimes;
@@ -37,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,6 +245,7 @@ class SnapshotMachineTest {
     put("expired", new Record(version(), value("1").value(), now), 1, 2, 3);
     put("expiring", new Record(version(), value("1").value(), now + 1), 1, 2, 3);
     put(HiddenKeys.PREFIX + "x", value("1"), 1, 2, 3);
+    put(IdempotencyRow.PREFIX + "x", value("1"), 1, 2, 3);
     assertEquals(Map.of("expiring", "1"), read(idOf(take())));
   }
 
@@ -277,6 +282,136 @@ class SnapshotMachineTest {
     assertFalse(network.site(1).isPaused());
     network.run(SnapshotTimes.LEASE);
     assertEquals(0, network.site(1).views);
+  }
+
+  /// Node 1 has small old values, so its answer reaches further than that of node 2.
+  @Test
+  void aPageEndsWhereTheShortestAnswerEnds() {
+    for (int i = 0; i < 20; i++) {
+      put("k" + i, value("old"), 1);
+      put("k" + i, value("n".repeat(300_000)), 2, 3);
+    }
+
+    Map<String, String> found = read(idOf(take()));
+
+    assertEquals(20, found.size());
+    assertFalse(found.containsValue("old"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aViewIsFreedOnlyAfterItsLastScan(boolean isDamaged) {
+    SnapshotId id = idOf(take());
+    var holder = network.site(1);
+    holder.isDiskSlow = true;
+    assertEquals(
+        new Outcome.NotDone(new Outcome.Reason.TimedOut()), ask(new SnapshotRequest.Read(id, "")));
+    assertEquals(NONE, ask(new SnapshotRequest.Free(id)));
+    assertEquals(1, holder.views);
+    ask(new SnapshotRequest.Free(idOf(take())));
+    assertEquals(1, holder.views, "the scan keeps no other view");
+
+    if (isDamaged) {
+      holder.unreadable.add(0);
+    }
+    holder.scans.forEach(Runnable::run);
+
+    assertEquals(0, holder.views);
+    assertEquals(isDamaged, holder.events.contains(new Event.ReplicaDamaged(0)));
+  }
+
+  @Test
+  void aRepeatedQuestionFreezesOnePartAndThePauseIsCounted() {
+    network.pass(100);
+    begin();
+    List.copyOf(network.packets).forEach(network::deliver);
+    deliver(Pause.class, 1);
+    SnapshotMachine holder = network.site(1).machine.orElseThrow();
+    assertEquals(1, holder.parts());
+
+    network.pass(10);
+    idOf(outcome());
+
+    assertEquals(10_000_000, holder.pausedNanos());
+  }
+
+  @Test
+  void aSnapshotFailsIfItsVotersStaySilent() {
+    begin();
+    network.pass(SnapshotRequest.TIMEOUT_MILLIS);
+
+    assertEquals(NONE, network.outcomes.get(requests));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefusalEndsThePauseOfTheOthersAtOnce(boolean hasPaused) {
+    network.site(3).crash();
+    begin();
+    if (hasPaused) {
+      deliver(Pause.class, 2);
+    }
+    network.site(2).mayVote = false;
+    network.settle();
+
+    assertEquals(NONE, network.outcomes.get(requests));
+    assertEquals(0, network.site(1).views + network.site(2).views);
+  }
+
+  @Test
+  void aReaderRepeatsLostQuestionsAndThenWaitsForNoTimer() {
+    put("k", value("1"), 1, 2, 3);
+    beginPage(idOf(take()));
+    network.packets.clear();
+
+    network.run(200);
+
+    var page = assertInstanceOf(Outcome.SnapshotPage.class, network.outcomes.get(requests));
+    assertEquals(Set.of(new Key("k")), page.records().keySet());
+    assertEquals(Optional.empty(), page.rest());
+  }
+
+  @Test
+  void aSlowPageEndsWithWhatItHas() {
+    SnapshotId id = idOf(take());
+    beginPage(id);
+    network.pass(1_500);
+
+    var page = assertInstanceOf(Outcome.SnapshotPage.class, outcome());
+
+    assertEquals(Optional.of(new SnapshotRequest.Read(id, "").nextPartition()), page.rest());
+  }
+
+  @Test
+  void snapshotsAndPagesBeyondTheirLimitsAreRefused() {
+    var overloaded = new Outcome.NotDone(new Outcome.Reason.Overloaded());
+    List<SnapshotId> ids = Stream.generate(() -> idOf(take())).limit(8).toList();
+    assertEquals(overloaded, take());
+
+    IntStream.range(0, 16).forEach(_ -> beginPage(ids.getFirst()));
+    assertEquals(overloaded, ask(new SnapshotRequest.Read(ids.getFirst(), "")));
+  }
+
+  @Test
+  void aQuestionForAPartitionThatDoesNotExistIsRefused() {
+    var question = new SnapshotMessage.Locate(1, idOf(take()).number(), 4);
+
+    network.site(4).take(new Input.Heard<>(network.site(5).peer(), question));
+
+    assertEquals(new SnapshotMessage.Gone(1), network.packets.getLast().message());
+  }
+
+  @Test
+  void aNodeWithoutAMapSaysSo() {
+    var fresh = new SnapshotNetwork(1);
+    fresh.site(1).start();
+    fresh.site(1).take(new Input.Asked<>(1, new SnapshotRequest.Take()));
+
+    assertEquals(new Outcome.NotDone(Outcome.Reason.NotReady.NO_MAP), fresh.outcomes.get(1L));
+  }
+
+  private void beginPage(SnapshotId id) {
+    network.site(5).take(new Input.Asked<>(++requests, new SnapshotRequest.Read(id, "")));
   }
 
   private void begin() {

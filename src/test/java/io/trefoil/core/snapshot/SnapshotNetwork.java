@@ -6,6 +6,8 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.snapshot.protocol.SnapshotWrite;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Snapshot machines with registers in memory, and four partitions. Packets wait until the test
 /// delivers them.
@@ -25,6 +27,11 @@ final class SnapshotNetwork
 
   final class Site extends TableHost {
     int views;
+
+    /// Whether scans wait in [#scans] until the test runs them.
+    boolean isDiskSlow;
+
+    final List<Runnable> scans = new ArrayList<>();
 
     Site(int number) {
       super(number);
@@ -47,6 +54,7 @@ final class SnapshotNetwork
           disk.discard(part);
           views--;
         }
+        case Effect.Scan<?, ?, ?> _ when isDiskSlow -> scans.add(() -> super.perform(effect));
         case Effect<?, ?, ?> _ -> super.perform(effect);
       }
     }
