@@ -39,11 +39,13 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The Java client against a real node.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("slow")
 class JavaClientTest {
   private static final WriteOptions PLAIN = WriteOptions.defaults();
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class OperatorCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aWatchedDecommissionEndsWhenTheMemberHoldsNothing() {
     next(202, member("leaving", 7));
     next(200, "{\"epoch\":7,\"members\":[" + member("leaving", 3) + "]}");

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The commands on all keys of a database, with the real service and a node that fails on demand.
@@ -138,6 +139,7 @@ class DatabaseCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void manyKeysAreNeitherHeldAtOnceNorReadWithoutNeed() {
     fill(0, 3);
     fill(1, 130_000);

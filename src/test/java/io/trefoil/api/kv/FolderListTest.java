@@ -11,6 +11,7 @@ import io.trefoil.api.RealNode;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Listings with a delimiter, from HTTP down to the store.
@@ -23,6 +24,7 @@ class FolderListTest {
       List.of("tree//", "tree/a", "tree/a/", "tree/b/", "tree/c/", "tree/z");
 
   @Test
+  @Tag("slow")
   void everyFormShowsEachFolderWithAValueOnce() throws InterruptedException {
     await().until(() -> request().get("/q/health/ready").statusCode() == 200);
     for (String key : List.of("/x", "a", "a/1", "a/2/3", "b/", "b/1", "c/2", "deleted/1", "z")) {

@@ -181,7 +181,7 @@ class KeyListTest extends ApiTest {
 
   @Test
   void aStreamThatBreaksOffEndsWithItsProblemAndNotLikeACompleteOne() {
-    for (int i = 0; i < 2_000; i++) {
+    for (int i = 0; i < 5_000; i++) {
       var put = new Operation.Put(new Key("k" + i), Value.of(new byte[1]), new Condition.Always());
       node.execute(Request.of(put), Source.HOST).await().indefinitely();
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("simulation")
+@Tag("slow")
 class LabCommandTest {
 
   private final TestConsole captured = new TestConsole();

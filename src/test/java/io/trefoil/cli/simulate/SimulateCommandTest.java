@@ -82,6 +82,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aHeritageScenarioWritesItsLog(@TempDir Path folder) throws IOException {
     Path log = folder.resolve("dbg.log");
     String[] line = {"simulate", "--scenario", "create", "--seed", "4", "--log", log.toString()};

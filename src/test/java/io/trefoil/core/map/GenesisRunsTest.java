@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Random runs: packets lost, doubled and late, seeds that crash between a write and its
 /// durability, disks that are lost. Whatever happens, no two first maps; once the faults stop, one.
 @Tag("simulation")
+@Tag("slow")
 final class GenesisRunsTest {
 
   private static final int STEPS_PER_SITE = 300;

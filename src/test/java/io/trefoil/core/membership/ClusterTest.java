@@ -57,6 +57,7 @@ class ClusterTest {
 
   @ParameterizedTest
   @CsvSource({"3, 0", "10, 0", "100, 0", "10, 10", "10, 30", "100, 30"})
+  @Tag("slow")
   void crashedNodeIsDetectedByAll(int nodes, int lossPercent) {
     MembershipNetwork cluster = MembershipNetwork.of(nodes, 11, SETTINGS);
     cluster.lose(lossPercent / 100.0);

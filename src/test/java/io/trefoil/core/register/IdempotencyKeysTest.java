@@ -24,6 +24,7 @@ import io.trefoil.core.ring.Partitions;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ class IdempotencyKeysTest extends RegisterScript {
   }
 
   @Test
+  @Tag("slow")
   void messagesDoNotGrowWithTheChangesBefore() {
     List<RegisterMessage> messages = collect(RegisterMessage.class);
     Outcome first = count(5_000).getFirst();

@@ -29,6 +29,7 @@ class SharedRepairsTest {
 
   /// It was cut off, and does not know that it lacks something.
   @SimulatedTest(nodes = 3, seeds = 2)
+  @Tag("slow")
   void theTwoVotersThatStayedShareTheRepairs(SimulatedCluster cluster) {
     Repairers repairers = missWrites(cluster, () -> cluster.split(2));
     cluster.heal();

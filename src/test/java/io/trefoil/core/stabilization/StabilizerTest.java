@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StabilizerTest {
@@ -108,6 +109,7 @@ class StabilizerTest {
 
   /// Eight at a time, and each of them twice, would take 100 s.
   @Test
+  @Tag("slow")
   void manySuchReplicasAreComparedWithoutDelay() {
     overflow(400);
     net.run(Duration.ofSeconds(20));

@@ -49,6 +49,7 @@ class CrowdsTest {
   /// @param dead the place of the dead voter; -1 for none
   @ParameterizedTest
   @CsvSource({"2, -1", "2, 0", "2, 2", "64, -1", "64, 0", "64, 1", "1000, -1", "1000, 0"})
+  @Tag("slow")
   void noClientFailsAndAllAreServedAboutEqually(int clients, int dead) {
     if (dead >= 0) {
       cluster.crash(voters.remove(/* index */ dead));

@@ -54,6 +54,7 @@ class TransfersTest {
 
   @ParameterizedTest
   @CsvSource({"true, 200", "true, 215", "true, 230", "false, 200", "false, 215", "false, 230"})
+  @Tag("slow")
   void theLossOfACoordinatorCostsOtherClientsAboutASecond(boolean isKilled, int afterMillis) {
     start(10);
     cluster.run(Duration.ofMillis(afterMillis));
