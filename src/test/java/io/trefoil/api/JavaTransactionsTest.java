@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The transactions and fenced writes of the Java client, against a real node.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("slow")
 class JavaTransactionsTest {
   private static final WriteOptions PLAIN = WriteOptions.defaults();
   private static final Duration HOUR = Duration.ofHours(1);
@@ -165,7 +166,6 @@ class JavaTransactionsTest {
   }
 
   @Test
-  @Tag("slow")
   void sixtyFourThreadsOfTwoClientsShareTwoAccounts() {
     try (Trefoil other = client()) {
       List<CompletableFuture<Long>> totals =

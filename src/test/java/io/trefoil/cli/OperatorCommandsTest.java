@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class OperatorCommandsTest {
 
   private static final String RING =
@@ -117,7 +118,6 @@ class OperatorCommandsTest {
   }
 
   @Test
-  @Tag("slow")
   void aWatchedDecommissionEndsWhenTheMemberHoldsNothing() {
     next(202, member("leaving", 7));
     next(200, "{\"epoch\":7,\"members\":[" + member("leaving", 3) + "]}");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// With five replicas any two nodes may fail. No client here repeats a request.
 @Tag("simulation")
+@Tag("slow")
 class FiveReplicasTest {
 
   private static final Duration SOON = Duration.ofSeconds(90);

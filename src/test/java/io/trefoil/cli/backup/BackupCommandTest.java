@@ -27,12 +27,14 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backup and restore against a real node, from the command line to its store and back.
 @QuarkusTest
 @TestProfile(RealNode.class)
+@Tag("slow")
 class BackupCommandTest {
 
   private static final int FILES = 4;

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class LoadCommandTest {
 
   private final TestConsole captured = new TestConsole();
@@ -116,7 +117,6 @@ class LoadCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void anOverloadedClusterGetsSmallerBatchesAndEveryRecord() throws IOException {
     store.overload();
     // The second batch is formed while the first is in flight, so only the third is smaller.
@@ -392,7 +392,6 @@ class LoadCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void theReplicaOfStandardInputIsPrivateAndDeletedAfterAnInterrupt()
       throws IOException, InterruptedException {
     ProcessBuilder command =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulation")
+@Tag("slow")
 class SimulateCommandTest {
 
   private final TestConsole captured = new TestConsole();
@@ -47,7 +48,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void runsStopAtTheFirstThatIsViolatedUnlessTheyShallNot() throws IOException {
     String broken = "simulate --nodes 3 --scenario forgeries --without ASK_FOR_MAPS --json";
     assertEquals(1, captured.run((broken + " --seeds 0..199").split(" ")));
@@ -82,7 +82,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void aHeritageScenarioWritesItsLog(@TempDir Path folder) throws IOException {
     Path log = folder.resolve("dbg.log");
     String[] line = {"simulate", "--scenario", "create", "--seed", "4", "--log", log.toString()};
@@ -110,7 +109,6 @@ class SimulateCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void oneSeedCanRunAllScenarios() throws IOException {
     assertEquals(
         0,

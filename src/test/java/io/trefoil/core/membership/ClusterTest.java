@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whole clusters in virtual time.
 @Tag("simulation")
+@Tag("slow")
 class ClusterTest {
 
   private static final MembershipSettings SETTINGS = MembershipSettings.DEFAULT;
@@ -57,7 +58,6 @@ class ClusterTest {
 
   @ParameterizedTest
   @CsvSource({"3, 0", "10, 0", "100, 0", "10, 10", "10, 30", "100, 30"})
-  @Tag("slow")
   void crashedNodeIsDetectedByAll(int nodes, int lossPercent) {
     MembershipNetwork cluster = MembershipNetwork.of(nodes, 11, SETTINGS);
     cluster.lose(lossPercent / 100.0);

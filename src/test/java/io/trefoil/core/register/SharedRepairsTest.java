@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Tag;
 
 /// One of three nodes returns after it has missed many writes. Both others have them as pending.
 @Tag("simulation")
+@Tag("slow")
 class SharedRepairsTest {
 
   private static final int KEYS = 4_000;
 
   /// It was cut off, and does not know that it lacks something.
   @SimulatedTest(nodes = 3, seeds = 2)
-  @Tag("slow")
   void theTwoVotersThatStayedShareTheRepairs(SimulatedCluster cluster) {
     Repairers repairers = missWrites(cluster, () -> cluster.split(2));
     cluster.heal();

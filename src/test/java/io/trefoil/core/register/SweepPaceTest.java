@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /// The pace at which expired values and orphans go. Nodes 0, 1 and 2 vote; 3 has the clients.
 @Tag("simulation")
+@Tag("slow")
 class SweepPaceTest {
 
   private RegisterNetwork network = new RegisterNetwork(4, Rule.ALL);
@@ -32,7 +33,6 @@ class SweepPaceTest {
 
   /// The share alone would allow about 100 keys a second.
   @Test
-  @Tag("slow")
   void expiryKeepsUpWithTheWritersWhateverItsShare() {
     useSmallestShare();
     for (int step = 0; step < 3_000; step++) {

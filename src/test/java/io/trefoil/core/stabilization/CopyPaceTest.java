@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The pace of stabilization with and without clients.
 @Tag("simulation")
+@Tag("slow")
 class CopyPaceTest {
 
   private static final ReplicaSet JOINING = ReplicaSet.of(1, ids(1)).moving(2, ids(1, 2));

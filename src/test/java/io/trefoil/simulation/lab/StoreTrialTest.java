@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /// or two: `-Dtrefoil.nodes=100 -Dtrefoil.keys=10000 -Dtrefoil.partitions=8192`. `-Dtrefoil.seed`
 /// selects another run.
 @Tag("simulation")
+@Tag("slow")
 class StoreTrialTest {
 
   private static final long SEED = Long.getLong("trefoil.seed", 1);

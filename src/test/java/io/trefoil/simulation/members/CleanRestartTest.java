@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Counts the replicas that any node goes through after a clean stop. The scrub takes one at each
 /// start.
 @Tag("simulation")
+@Tag("slow")
 class CleanRestartTest {
 
   private static final Duration SOON = Duration.ofSeconds(60);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Somebody records the packets of an operator's command, which a key does not prevent, and sends
 /// them once more.
 @Tag("simulation")
+@Tag("slow")
 class RecordedCommandsTest {
 
   private static final Duration A_WHILE = Duration.ofSeconds(20);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Many clients use one key of three nodes that have production's settings. Times are virtual.
 @Tag("simulation")
+@Tag("slow")
 class CrowdsTest {
 
   private static final Key KEY = new Key("busy");
@@ -49,7 +50,6 @@ class CrowdsTest {
   /// @param dead the place of the dead voter; -1 for none
   @ParameterizedTest
   @CsvSource({"2, -1", "2, 0", "2, 2", "64, -1", "64, 0", "64, 1", "1000, -1", "1000, 0"})
-  @Tag("slow")
   void noClientFailsAndAllAreServedAboutEqually(int clients, int dead) {
     if (dead >= 0) {
       cluster.crash(voters.remove(/* index */ dead));

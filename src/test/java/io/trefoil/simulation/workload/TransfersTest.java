@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// 64 clients move money on three nodes that have production's settings. Times are virtual.
 @Tag("simulation")
+@Tag("slow")
 class TransfersTest {
   private static final int CLIENTS = 64;
 
@@ -40,7 +41,6 @@ class TransfersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 10, 100})
-  @Tag("slow")
   void nobodyStarvesAndTheTotalNeverChanges(int accounts) {
     start(accounts);
 
@@ -54,7 +54,6 @@ class TransfersTest {
 
   @ParameterizedTest
   @CsvSource({"true, 200", "true, 215", "true, 230", "false, 200", "false, 215", "false, 230"})
-  @Tag("slow")
   void theLossOfACoordinatorCostsOtherClientsAboutASecond(boolean isKilled, int afterMillis) {
     start(10);
     cluster.run(Duration.ofMillis(afterMillis));
