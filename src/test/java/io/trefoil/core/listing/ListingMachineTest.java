@@ -281,6 +281,23 @@ class ListingMachineTest {
     assertTrue(net.site(1).events.contains(new Event.ReplicaDamaged(partition)));
   }
 
+  /// A count of all keys asks for one partition after the other.
+  @Test
+  void aPartialListingOfOnePartitionDoesNotWaitForADamagedReplica() {
+    net.site(1).unreadable.add(0);
+    net.site(3).crash();
+    var scope = new KeyScope.OfPartition(0);
+    assertInstanceOf(Outcome.NotDone.class, answer(scope, Optional.empty(), 10));
+
+    net.site(4)
+        .take(
+            new Input.Asked<>(++number, new ListRequest(scope, Optional.empty(), 10, 4_000, true)));
+    net.run(5_000);
+
+    var page = assertInstanceOf(Outcome.Listed.class, net.outcome(number).orElseThrow());
+    assertEquals(1, page.unavailable().partitions().cardinality());
+  }
+
   @Test
   void aMovingPartitionNeedsAQuorumOfBothSets() {
     net.map(2, VOTERS.moving(2, ids(3, 4, 5)));

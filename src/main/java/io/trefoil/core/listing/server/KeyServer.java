@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Answers which keys this node holds, from the index on its disk. A question is dropped if this
-/// node may not vote, is busy with too many others, or is asked for a single partition whose
-/// replica is damaged. The listing node repeats its question, so no refusal is needed.
+/// node may not vote, or is busy with too many others. The listing node repeats its question, so no
+/// refusal is needed.
 public final class KeyServer {
 
   /// How many questions may wait for the disk at a time.
@@ -51,13 +51,20 @@ public final class KeyServer {
     this.replicas = replicas;
   }
 
-  /// Starts the scan for a question, unless a scan for the same question is already running.
+  /// Starts the scan for a question, unless a scan for the same question is already running. A
+  /// question for one damaged partition is answered at once, so that a partial listing can leave
+  /// the partition out.
   public void asked(Peer from, ListKeys question, ListingTurn turn) {
     var reading = new Reading(from, question, directory.epoch());
-    if (directory.mayVote(turn.now())
+    if (question.scope() instanceof KeyScope.OfPartition(int partition)
+        && replicas.isDamaged(partition)) {
+      turn.send(
+          from,
+          new HeldKeys(
+              question.number(), reading.epoch(), List.of(), Optional.empty(), List.of(partition)));
+    } else if (directory.mayVote(turn.now())
         && readings.size() < MAX_READINGS
-        && !readings.containsValue(reading)
-        && !isDamaged(question.scope())) {
+        && !readings.containsValue(reading)) {
       readings.put(++requestIds, reading);
       int most = Math.min(question.most(), maxKeys(question.scope()));
       var selection = new Selection.ByKey(question.scope(), question.after(), most);
@@ -69,10 +76,6 @@ public final class KeyServer {
     return scope instanceof KeyScope.WithPrefix keys && keys.values()
         ? KeyScope.WithPrefix.MAX_KEYS_WITH_VALUES
         : MAX_KEYS;
-  }
-
-  private boolean isDamaged(KeyScope scope) {
-    return scope instanceof KeyScope.OfPartition(int partition) && replicas.isDamaged(partition);
   }
 
   /// Answers a question with the result of its scan. If the map has changed during the scan, this
