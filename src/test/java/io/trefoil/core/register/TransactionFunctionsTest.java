@@ -143,6 +143,31 @@ class TransactionFunctionsTest extends TransactionScript {
         ask(transaction(keys(5).map(TransactionScript::delete).toArray(Request[]::new)), ALL));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTransactionThatHasReadTooMuchAsksForNoFurtherKeys(boolean mayWrite) {
+    List<Key> keys = keys(200).sorted().toList();
+    keys.subList(0, 5).forEach(key -> write(put(key, Value.MAX_BYTES), ALL));
+    var questions = collect(RegisterMessage.Ask.class);
+
+    assertEquals(TOO_LARGE, ask(reading(keys.size(), mayWrite), ALL));
+
+    assertTrue(questions.stream().noneMatch(each -> each.location().key().equals(keys.getLast())));
+  }
+
+  @Test
+  void foundKeysThatDoNotFitIntoTheGroupWaitForTheNextAttempt() {
+    var batches = collect(RegisterMessage.Submit.class);
+    network.ask(3, transaction(delete(A)));
+    network.ask(3, reading(Operation.Transaction.MAX_SIZE - 1, true));
+
+    assertEquals(RAN, ask(copy(B), ALL));
+
+    assertEquals(
+        3,
+        batches.stream().filter(each -> each.lane() == Lane.LOCK && each.key().equals(A)).count());
+  }
+
   @Test
   void aGroupLeavesWritesThatDoNotFitIntoItsDecisionToTheNextAttempt() {
     var batches = collect(RegisterMessage.Submit.class);

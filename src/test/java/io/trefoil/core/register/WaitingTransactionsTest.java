@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.model.Lane;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.TransactionStep.Commit;
@@ -164,6 +166,21 @@ class WaitingTransactionsTest extends TransactionScript {
     assertEquals(List.of("-21", "21"), balances(ALL));
   }
 
+  /// A decision travels in one packet, together with the outcomes that it must store.
+  @Test
+  void largeOutcomesDoNotShareADecision() {
+    write(put(B, 600_000), ALL);
+    var batches = collect(RegisterMessage.Submit.class);
+    network.ask(3, transaction(delete(A)));
+    network.ask(3, once(transaction(add(A, 1), get(B)), 1));
+
+    committed(ask(once(transaction(add(A, 1), get(B)), 2), ALL));
+
+    assertEquals(
+        2,
+        batches.stream().filter(each -> each.lane() == Lane.LOCK && each.key().equals(B)).count());
+  }
+
   @Test
   void aLockWhoseResolutionHasFailedIsResolvedAgain() {
     freezeAt(step(Release.class, B), transfer(5), 3);
@@ -182,7 +199,7 @@ class WaitingTransactionsTest extends TransactionScript {
   @ValueSource(booleans = {false, true})
   void anAnsweredTransactionIsForgotten(boolean fails) {
     network.areDisksFull = fails;
-    WeakReference<Request> answered = run(transfer(1));
+    WeakReference<Operation> answered = run(transfer(1));
 
     Awaitility.await()
         .atMost(WaitLimit.MAX_WAIT)
@@ -193,8 +210,8 @@ class WaitingTransactionsTest extends TransactionScript {
             });
   }
 
-  private WeakReference<Request> run(Request request) {
+  private WeakReference<Operation> run(Request request) {
     ask(request, ALL);
-    return new WeakReference<>(request);
+    return new WeakReference<>(request.operation());
   }
 }

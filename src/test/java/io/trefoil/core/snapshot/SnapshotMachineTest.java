@@ -315,6 +315,7 @@ class SnapshotMachineTest {
       holder.unreadable.add(0);
     }
     holder.scans.forEach(Runnable::run);
+    network.settle(); // The page has failed, and must get no second reply.
 
     assertEquals(0, holder.views);
     assertEquals(isDamaged, holder.events.contains(new Event.ReplicaDamaged(0)));
