@@ -10,6 +10,7 @@ import io.trefoil.simulation.hardware.VirtualClock;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.World;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /// While only one machine's clock was ever set wrongly, an agreed time is the true one. The checker
@@ -45,10 +46,20 @@ final class OneWrongClockIsOutvoted implements AdoptionObserver {
         && node.maps().isConfirmed()) {
       Now now = host.clock().at(nanos);
       long ahead = node.clock().wallMillis(now) - VirtualClock.trueMillis(nanos);
-      if (ahead > TOLERANCE_MILLIS || ahead < -TOLERANCE_MILLIS && node.clock().knowsTime(now)) {
+      boolean isWrong =
+          node.clock().knowsTime(now)
+              ? Math.abs(ahead) > TOLERANCE_MILLIS
+              : ahead > TOLERANCE_MILLIS && !confirmsItself(node);
+      if (isWrong) {
         world.violated(
             "one wrong clock does not move the time", host + " is ahead by " + ahead + " ms");
       }
     }
+  }
+
+  /// Any other node has measured the clock of a peer by the time it is confirmed. The only member
+  /// of the council may have nothing but its own clock after a restart.
+  private static boolean confirmsItself(Node node) {
+    return node.map().orElseThrow().council().equals(List.of(node.id()));
   }
 }
