@@ -109,7 +109,8 @@ class BlockedNetworkIT {
 
       assertEquals(RawResp.CLOSED, client.read());
     }
-    assertTrue(cluster.log(3).contains("Connections of the Redis protocol are closed"));
+    eventually(
+        () -> assertTrue(cluster.log(3).contains("Connections of the Redis protocol are closed")));
   }
 
   private static void eventually(ThrowingRunnable assertion) {
