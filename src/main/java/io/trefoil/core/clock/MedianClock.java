@@ -98,6 +98,10 @@ final class MedianClock {
   /// do not.
   private long stepSinceNanos = Long.MAX_VALUE;
 
+  /// The same for the first agreement on a time that is far behind this node's clock
+  /// ([#isOutvoted]).
+  private long outvotedSinceNanos = Long.MAX_VALUE;
+
   /// After a suspension, packets that have waited in the socket's buffer look new, but carry old
   /// times. The time does not count as agreed before this moment, on the monotonic clock.
   private long backlogUntilNanos = Long.MIN_VALUE;
@@ -229,6 +233,7 @@ final class MedianClock {
     peers.values().forEach(peer -> peer.forget(now.nanos()));
     isAgreed = false;
     backlogUntilNanos = now.nanos() + JUMP_NANOS;
+    outvotedSinceNanos = Long.MAX_VALUE;
     stepSinceNanos = Long.MAX_VALUE;
     ownLead = now.leadNanos();
     dueNanos = now.nanos();
@@ -292,7 +297,19 @@ final class MedianClock {
     } else {
       lead = wanted;
     }
-    isAgreed = canTell && wanted - lead <= JUMP_NANOS && now.nanos() >= backlogUntilNanos;
+    isAgreed =
+        canTell
+            && wanted - lead <= JUMP_NANOS
+            && now.nanos() >= backlogUntilNanos
+            && (middle.clocks == 2 || ownLead - lead <= AGREEMENT_NANOS || isOutvoted(now));
+  }
+
+  /// Whether the peers confirm a time that is far behind this node's clock. As in [#goOn], only
+  /// packets count that arrived after that time was first called for.
+  private boolean isOutvoted(Now now) {
+    outvotedSinceNanos = Math.min(outvotedSinceNanos, now.nanos());
+    Middle fresh = middle(outvotedSinceNanos, now);
+    return Math.min(fresh.to, fresh.agreed) - lead <= AGREEMENT_NANOS;
   }
 
   /// The middle of this node's clock and the known clocks of the peers that were heard at or after

@@ -88,7 +88,10 @@ final class PeerClock {
   /// @param ownRun this node's run
   void hear(ClockReading reading, long ownRun, Now now) {
     earlierRun = 0;
-    boolean isOvertaken = reading.nanos() <= last.nanos() && !isSilent(now);
+    // A packet without an echo measures nothing, so it must not hide the first one that has an
+    // echo.
+    boolean hasEchoed = known || last.echoRun() == ownRun;
+    boolean isOvertaken = hasEchoed && reading.nanos() <= last.nanos() && !isSilent(now);
     if (isOvertaken || !isPossible(reading)) {
       return;
     }

@@ -157,7 +157,7 @@ public abstract class RoundTrip {
 
   /// Asks one voter that was left out. The running timeout stays.
   protected final void askAlso(NodeId voter, RegisterTurn turn) {
-    Check.that(!asked.contains(voter), "the voter was left out");
+    Check.that(!asked.contains(voter), "a voter is added to a question only once");
     asked = Stream.concat(asked.stream(), Stream.of(voter)).toList();
     send(List.of(voter), turn);
   }
