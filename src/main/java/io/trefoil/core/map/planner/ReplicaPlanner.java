@@ -9,12 +9,12 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.ReplicaSet.Absent;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /// The rules for the voters of each partition. Pure.
 ///
@@ -80,13 +80,11 @@ final class ReplicaPlanner {
     }
 
     List<ReplicaSet> sets() {
-      var sets = new ArrayList<ReplicaSet>(wanted.size());
-      for (int partition = 0; partition < wanted.size(); partition++) {
-        sets.add(goOn(partition, input.map().replicaSet(partition)));
-      }
-      long moving = sets.stream().filter(ReplicaSet::isMoving).count();
-      IntStream.range(0, sets.size())
-          .boxed()
+      var sets = new ArrayList<>(input.map().replicaSets());
+      List<Integer> unsettled = unsettled();
+      unsettled.forEach(partition -> sets.set(partition, goOn(partition, sets.get(partition))));
+      long moving = unsettled.stream().map(sets::get).filter(ReplicaSet::isMoving).count();
+      unsettled.stream()
           .filter(partition -> isDue(partition, sets.get(partition)))
           .sorted(Comparator.comparingInt(partition -> urgency(sets.get(partition))))
           .limit(Math.max(0, policy.movesAtOnce() - moving))
@@ -96,6 +94,26 @@ final class ReplicaPlanner {
                 sets.set(partition, set.moving(epoch, target(partition, set)));
               });
       return sets;
+    }
+
+    /// The partitions to which a rule may apply. The others are undamaged and on their target,
+    /// whose nodes are all active. A map is planned after each new report, so skipping them
+    /// matters.
+    private List<Integer> unsettled() {
+      BitSet damaged = input.reports().damaged();
+      boolean isAnyOutdated = statuses.keySet().stream().anyMatch(input.outdated());
+      List<Integer> unsettled = new ArrayList<>();
+      for (int partition = 0; partition < wanted.size(); partition++) {
+        var set = input.map().replicaSet(partition);
+        if (isAnyOutdated
+            || damaged.get(partition)
+            || set.isMoving()
+            || !set.absent().isEmpty()
+            || !TargetSets.areSame(set.old(), wanted.get(partition))) {
+          unsettled.add(partition);
+        }
+      }
+      return unsettled;
     }
 
     /// The next state of a replica set that is moving, or has lost its quorum for good.

@@ -226,6 +226,13 @@ public final class ReplicaReports {
         && known.damaged.get(partition);
   }
 
+  /// The partitions of which some node has reported a damaged replica.
+  BitSet damaged() {
+    var damaged = new BitSet();
+    heard.values().forEach(known -> damaged.or(known.damaged));
+    return damaged;
+  }
+
   /// The partitions of which one of these nodes has a surplus replica.
   BitSet surplus(Predicate<NodeId> of) {
     var surplus = new BitSet();
