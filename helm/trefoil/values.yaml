@@ -191,7 +191,7 @@ probes:
   startup: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 150}
   # -- Checks only the node itself, never the cluster: a restart does not help when other nodes are away.
   liveness: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
-  # -- Succeeds when the node has a map, a lease and complete replicas (check `ring-stabilization`).
+  # -- Succeeds when the node has joined, has a lease, and has warmed up and caught up (check `ring-stabilization`).
   readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}
 
 podDisruptionBudget:

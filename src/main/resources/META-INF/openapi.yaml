@@ -574,6 +574,8 @@ paths:
                 outdated: []
                 awaited: []
                 silent: []
+                starting: []
+                far: []
                 blocked: []
                 cloned: false
                 members:
@@ -1765,7 +1767,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, silent, blocked, cloned, partitions, members, activities]
+        damaged, outdated, awaited, silent, starting, far, blocked, cloned, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1829,6 +1831,14 @@ components:
           items: {type: string}
         silent:
           description: Names of the live members that were asked for their load, and have not answered in time.
+          type: array
+          items: {type: string}
+        starting:
+          description: Names of the live members that have just started, and are not ready yet.
+          type: array
+          items: {type: string}
+        far:
+          description: Names of the live members that get less work because they are behind a slow link.
           type: array
           items: {type: string}
         blocked:

@@ -34,7 +34,9 @@ public record SessionServices(
   /// The caller with a token. A node without tokens ignores it.
   Uni<Caller> identify(String token, Caller.Origin origin) {
     Optional<Caller> known =
-        tokens.isNeeded() ? tokens.withToken(token, origin) : anonymous(origin);
+        tokens
+            .withToken(token, origin)
+            .or(() -> tokens.isNeeded() ? Optional.empty() : anonymous(origin));
     Uni<Optional<Caller>> found =
         known.isPresent() || !tokens.hasProvider()
             ? Uni.createFrom().item(known)

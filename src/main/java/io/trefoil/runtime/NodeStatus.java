@@ -25,6 +25,7 @@ public class NodeStatus {
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean draining;
+  private volatile boolean warm = true;
   private volatile long heartbeatNanos;
   private volatile Optional<String> failure = Optional.empty();
   private volatile Readiness readiness =
@@ -135,5 +136,15 @@ public class NodeStatus {
     if (failure.isEmpty()) {
       readiness = draining ? now.draining() : now;
     }
+  }
+
+  /// False while a warm-up has not yet found that the node answers promptly.
+  public boolean isWarm() {
+    return warm;
+  }
+
+  /// Sets [#isWarm].
+  public void setWarm(boolean isWarm) {
+    warm = isWarm;
   }
 }

@@ -6,7 +6,10 @@ import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.Grant;
+import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.access.TokenTable;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.LiveSetting;
@@ -17,10 +20,14 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -43,6 +50,10 @@ public final class Authenticator {
   /// future.
   private static final long TRUSTED_MILLIS = 30_000;
 
+  private static final ClientRights WARM_UP =
+      new ClientRights("the node's warm-up", List.of(new Grant(Role.WRITER, HiddenKeys.WARM_UP)));
+
+  private final String warmUpToken = UUID.randomUUID().toString();
   private final Optional<Path> file;
   private final boolean hasProvider;
   private final boolean isOpen;
@@ -76,9 +87,22 @@ public final class Authenticator {
     }
   }
 
-  /// The caller with a token of the file; empty if the token is unknown.
+  /// A random token that never leaves this process. It gives access only to [HiddenKeys#WARM_UP].
+  public String warmUpToken() {
+    return warmUpToken;
+  }
+
+  /// The caller with a token of the file or with the [#warmUpToken]; empty if the token is unknown.
   public Optional<Caller> withToken(String token, Caller.Origin origin) {
-    return find(Caller.Realm.TOKEN_FILE, tokens -> tokens.find(token), origin);
+    return find(Caller.Realm.TOKEN_FILE, tokens -> tokens.find(token), origin)
+        .or(() -> warmUp(token, origin));
+  }
+
+  private Optional<Caller> warmUp(String token, Caller.Origin origin) {
+    return MessageDigest.isEqual(
+            token.getBytes(StandardCharsets.UTF_8), warmUpToken.getBytes(StandardCharsets.UTF_8))
+        ? Optional.of(new Caller(Caller.Realm.WARM_UP, WARM_UP, origin, () -> true, log))
+        : Optional.empty();
   }
 
   /// The caller for a request without a token; empty if such requests have no rights here.

@@ -32,7 +32,10 @@ public final class Caller {
   enum Realm {
     ANONYMOUS,
     TOKEN_FILE,
-    PROVIDER
+    PROVIDER,
+
+    /// The node itself, while it warms up.
+    WARM_UP
   }
 
   /// Where a request comes from.
@@ -73,6 +76,7 @@ public final class Caller {
     String quoted = "'" + name().replace('\'', '?') + "'";
     return switch (realm) {
       case ANONYMOUS -> "anyone";
+      case WARM_UP -> name();
       case TOKEN_FILE -> "token " + quoted;
       case PROVIDER -> "provider's user " + quoted;
     };
@@ -81,6 +85,11 @@ public final class Caller {
   /// Whether its rights come from a token.
   public boolean hasToken() {
     return realm != Realm.ANONYMOUS;
+  }
+
+  /// Whether the caller is the warm-up of this node.
+  boolean isWarmUp() {
+    return realm == Realm.WARM_UP;
   }
 
   /// What it may do.

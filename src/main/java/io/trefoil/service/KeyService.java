@@ -133,13 +133,13 @@ public class KeyService {
   /// Refuses a caller that may not write a key. [#execute] checks this too, but a client should
   /// learn it before it uploads a large value.
   public void requireWriter(Caller caller, Key key) {
-    caller.require(Need.of(Role.WRITER, visible(key)));
+    caller.require(Need.of(Role.WRITER, visible(caller, key)));
   }
 
   /// Executes one operation. The caller needs the role `reader` for a read of the key, and `writer`
   /// for anything else.
   public Uni<Outcome> execute(Caller caller, Request request) {
-    caller.require(needOf(request));
+    caller.require(needOf(caller, request));
     return admit(caller, request, 1, false);
   }
 
@@ -147,7 +147,7 @@ public class KeyService {
   /// may take four times the timeout of the request, unless a retry could then outlive the record
   /// of its Idempotency-Key.
   public Uni<Outcome> executeWithDefaultTimeout(Caller caller, Request request) {
-    caller.require(needOf(request));
+    caller.require(needOf(caller, request));
     long longestMillis = Source.EXTENSION * request.timeoutMillis();
     return admit(caller, request, 1, longestMillis <= idempotencyTime.toMillis());
   }
@@ -158,7 +158,7 @@ public class KeyService {
   /// @param request its operation is an [OperationList]
   public Uni<Outcome> transact(Caller caller, Request request) {
     var transaction = (OperationList) request.operation();
-    transaction.operations().forEach(each -> caller.require(needOf(each)));
+    transaction.operations().forEach(each -> caller.require(needOf(caller, each)));
     return admit(caller, request, transaction.size(), false);
   }
 
@@ -169,7 +169,8 @@ public class KeyService {
   /// @param writes whether any of the commands may write, which needs the role `writer`
   public Uni<Outcome> executeCommands(
       Caller caller, Request request, int commands, boolean writes) {
-    caller.require(Need.of(writes ? Role.WRITER : Role.READER, visible(request.operation().key())));
+    caller.require(
+        Need.of(writes ? Role.WRITER : Role.READER, visible(caller, request.operation().key())));
     return admit(caller, request, commands, true);
   }
 
@@ -178,7 +179,7 @@ public class KeyService {
   /// for the keys that it finds while it runs.
   public Uni<Outcome> transactCommands(Caller caller, Request request, int commands) {
     var transaction = (Operation.Transaction) request.operation();
-    transaction.keys().forEach(key -> caller.require(Need.of(Role.READER, visible(key))));
+    transaction.keys().forEach(key -> caller.require(Need.of(Role.READER, visible(caller, key))));
     return admit(caller, request, Math.max(commands, transaction.size()), true);
   }
 
@@ -209,6 +210,9 @@ public class KeyService {
   private Uni<Outcome> admit(
       Caller caller, Request request, int count, boolean acceptsLongerTimeout) {
     var source = new CallerSource(caller, acceptsLongerTimeout);
+    if (caller.isWarmUp()) {
+      return send(caller, source, request);
+    }
     return rates.await(
         caller.client(),
         count,
@@ -246,7 +250,7 @@ public class KeyService {
     List<Item> allowed = new ArrayList<>(items.size());
     for (Item item : items) {
       try {
-        caller.require(needOf(item.request));
+        caller.require(needOf(caller, item.request));
         allowed.add(new Item(caller.scoped(item.request), item.executed, item.refused));
       } catch (ProblemException refusal) {
         item.refused.accept(refusal.problem());
@@ -414,7 +418,7 @@ public class KeyService {
 
   /// Asks each replica of a key what it holds. Needs the role `reader` for the key.
   public Uni<KeyView> explain(Caller caller, Key key) {
-    caller.require(Need.of(Role.READER, visible(key)));
+    caller.require(Need.of(Role.READER, visible(caller, key)));
     Budget.Hold hold = explanations.take(caller.client(), 1);
     return atRate(caller, () -> node.explain(key)).onTermination().invoke(hold::close);
   }
@@ -426,7 +430,7 @@ public class KeyService {
   public KeyWatch watch(Caller caller, WatchedKeys keys, boolean values) {
     String named =
         switch (keys) {
-          case WatchedKeys.One(Key key) -> visible(key);
+          case WatchedKeys.One(Key key) -> visible(caller, key);
           case WatchedKeys.WithPrefix(String prefix) -> prefix;
         };
     caller.require(Need.of(Role.READER, named));
@@ -469,17 +473,18 @@ public class KeyService {
   }
 
   private void countRefusal(Caller caller, Outcome outcome) {
-    if (outcome.equals(OVERLOADED)) {
+    if (outcome.equals(OVERLOADED) && !caller.isWarmUp()) {
       overloads.count(caller.client());
     }
   }
 
-  private static Need needOf(Request request) {
-    return Need.of(isRead(request) ? Role.READER : Role.WRITER, visible(request.operation().key()));
+  private static Need needOf(Caller caller, Request request) {
+    return Need.of(
+        isRead(request) ? Role.READER : Role.WRITER, visible(caller, request.operation().key()));
   }
 
-  private static String visible(Key key) {
-    if (HiddenKeys.contains(key)) {
+  private static String visible(Caller caller, Key key) {
+    if (HiddenKeys.contains(key) && !caller.isWarmUp()) {
       throw ProblemException.badKey(
           "Keys that begin with " + HiddenKeys.PREFIX + " belong to the store itself.");
     }

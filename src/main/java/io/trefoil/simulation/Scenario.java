@@ -5,6 +5,7 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.fault.FaultMix;
 import io.trefoil.simulation.workload.Bulk;
 import io.trefoil.simulation.workload.BusyKeys;
+import io.trefoil.simulation.workload.ColdRestart;
 import io.trefoil.simulation.workload.Counter;
 import io.trefoil.simulation.workload.ForkedSets;
 import io.trefoil.simulation.workload.GrowingSet;
@@ -116,7 +117,10 @@ public enum Scenario {
   BUSY_KEYS_UNDER_FIRE(FaultMix.EVERYTHING, random -> busyKeys(random, Scenario.SMALL_CROWD)),
   /// Nodes are slow, and hundreds of clients ask for more than they can do. There are no other
   /// faults, and the throughput must not fall.
-  OVERLOAD(FaultMix.CALM, Overload::draw);
+  OVERLOAD(FaultMix.CALM, Overload::draw),
+  /// Requests arrive at a fixed rate while a node restarts, and is ten times slower for a while.
+  /// Clients must hardly notice it.
+  COLD_RESTART(FaultMix.CALM, random -> new ColdRestart(random.nextBoolean()));
 
   private static final int MAX_CLIENTS = 9;
   private static final int SMALL_CROWD = 12;
@@ -171,7 +175,11 @@ public enum Scenario {
   /// The timeout of each operation, in milliseconds. It is shorter than the default, so that more
   /// operations time out, except where none may.
   long timeoutMillis() {
-    return Request.DEFAULT_TIMEOUT_MILLIS / (this == OVERLOAD ? 1 : 2);
+    return Request.DEFAULT_TIMEOUT_MILLIS / (hasSlowNodes() ? 1 : 2);
+  }
+
+  private boolean hasSlowNodes() {
+    return this == OVERLOAD || this == COLD_RESTART;
   }
 
   /// Whether clients watch the store.
@@ -188,7 +196,7 @@ public enum Scenario {
   WorldSettings world(WorldSettings quiet, RandomStreams streams) {
     var world =
         quiet.with(mix.links(streams.stream("links"))).with(mix.sync(streams.stream("sync")));
-    if (this == OVERLOAD) {
+    if (hasSlowNodes()) {
       return world.inProduction(); // With the tiny memory of some seeds, repairs would dominate.
     }
     if (!mix.changesMaps()) {

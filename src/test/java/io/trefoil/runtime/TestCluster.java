@@ -193,7 +193,8 @@ public final class TestCluster implements AutoCloseable {
             WatchMemory.LARGEST,
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
-            CopyPolicy.DEFAULT);
+            CopyPolicy.DEFAULT,
+            Duration.ofSeconds(90));
     return new NodeConfiguration(
         settings,
         fixed,

@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
@@ -472,7 +473,9 @@ public final class RandomMessages {
         values.size(0),
         values.count(0),
         values.below(101),
-        (int) values.bits());
+        (int) values.bits(),
+        new Responsiveness(
+            values.oneOf(true, false), values.oneOf(true, false), values.below(10_001)));
   }
 
   private Duration time() {

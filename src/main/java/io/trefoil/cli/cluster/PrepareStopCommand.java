@@ -50,7 +50,7 @@ public final class PrepareStopCommand extends ResultCommand {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      defaultValue = "60",
+      defaultValue = "120",
       description = "How long to wait. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 

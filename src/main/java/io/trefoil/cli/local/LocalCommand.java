@@ -126,6 +126,8 @@ public final class LocalCommand extends ResultCommand {
     Map<String, String> all = new LinkedHashMap<>();
     // In a container, each node would take all of its memory.
     all.put(MemoryPlan.KEY, System.getenv().getOrDefault("TREFOIL_MEMORY", MemoryPlan.USUAL));
+    // A developer waits for the cluster, and no crowd of clients does.
+    all.put("trefoil.slow-start", System.getenv().getOrDefault("TREFOIL_SLOW_START", "0s"));
     if (memory) {
       all.put("trefoil.storage.engine", "memory");
     }

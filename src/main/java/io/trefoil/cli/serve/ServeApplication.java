@@ -23,11 +23,14 @@ public class ServeApplication implements QuarkusApplication {
 
   private final NodeLauncher launcher;
   private final NodeFacade node;
+  private final WarmUp warmUp;
   private final boolean jsonLog;
 
   /// An application for this process's node.
   @Inject
-  ServeApplication(NodeLauncher launcher, NodeFacade node, TrefoilSettings settings) {
+  ServeApplication(
+      NodeLauncher launcher, NodeFacade node, WarmUp warmUp, TrefoilSettings settings) {
+    this.warmUp = warmUp;
     this.launcher = launcher;
     this.node = node;
     this.jsonLog = settings.log().json();
@@ -35,6 +38,7 @@ public class ServeApplication implements QuarkusApplication {
 
   @Override
   public int run(String... arguments) {
+    warmUp.start();
     launcher.start();
     boolean json = List.of(arguments).contains(JSON);
     if (json || !jsonLog) {

@@ -6,6 +6,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -83,6 +84,12 @@ public final class HybridClock {
   /// its own clock only.
   public long errorMillis() {
     return median.errorMillis();
+  }
+
+  /// The shortest recent round trip to each of the 15 peers that were heard last, in nanoseconds.
+  /// Comparing the clocks measures it anyway.
+  public Map<NodeId, Long> roundTripsNanos() {
+    return median.roundTripsNanos();
   }
 
   /// How far the local wall clock is ahead of the cluster's time, in milliseconds.

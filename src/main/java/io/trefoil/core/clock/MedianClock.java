@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 
 /// Estimates the cluster's time: the median of the wall clocks of this node and its peers. A
@@ -216,6 +217,18 @@ final class MedianClock {
   /// This node's wall clock minus the median, in milliseconds, when it was last computed.
   long skewMillis() {
     return lead == Long.MAX_VALUE ? 0 : (ownLead - lead) / MILLI;
+  }
+
+  /// The shortest recent round trip to each peer whose clock is known, in nanoseconds.
+  Map<NodeId, Long> roundTripsNanos() {
+    Map<NodeId, Long> trips = new LinkedHashMap<>();
+    peers.forEach(
+        (id, peer) -> {
+          if (peer.isKnown()) {
+            trips.put(id, peer.roundTripNanos());
+          }
+        });
+    return trips;
   }
 
   /// Starts over if the wall clock has jumped ahead of the monotonic clock. Either somebody has set

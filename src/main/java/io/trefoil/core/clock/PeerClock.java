@@ -156,6 +156,12 @@ final class PeerClock {
     return known;
   }
 
+  /// The shortest recent round trip to the peer, in nanoseconds. When a link becomes slower, this
+  /// follows by 2 ms a second, so load and pauses hardly affect it.
+  long roundTripNanos() {
+    return most - least;
+  }
+
   /// The lower bound on the lead of the peer's wall clock, in nanoseconds.
   long leastLead(long nanos) {
     return wallLead() + least - (nanos - measuredNanos) / DRIFT;

@@ -35,6 +35,9 @@ public sealed interface Notice {
     }
   }
 
+  /// The host has found that the node answers requests promptly, so its code is warm.
+  record WarmedUp() implements Notice {}
+
   /// An operator gave this node a command.
   record Commanded(Command command) implements Notice {}
 

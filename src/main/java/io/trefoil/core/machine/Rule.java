@@ -67,6 +67,14 @@ public enum Rule {
   /// would pile up in its sockets, and its own clients would get no answers.
   SPARE_SLOW_VOTERS,
 
+  /// A restarted node is ready only when it is warm and has caught up. Otherwise it gets its share
+  /// of the clients while it is at its slowest.
+  START_SLOWLY,
+
+  /// A node that says that it is starting or far away proposes, and is asked first, only if it is
+  /// needed. Otherwise it slows down the clients of all other nodes.
+  SPARE_ON_REQUEST,
+
   /// A member that answers questions about keys is not suspected or declared dead, even if its
   /// pings are late. Otherwise overload would look like a failure.
   COUNT_ANSWERS_AS_LIFE,

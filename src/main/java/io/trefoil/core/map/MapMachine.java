@@ -377,6 +377,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           Notice.DiskMeasured _,
           Notice.Leaving _,
           Notice.Stopped _,
+          Notice.WarmedUp _,
           Notice.Restarting _,
           Notice.Commanded(Command.Watch _),
           Notice.Commanded(Command.OfBroadcast _),

@@ -30,6 +30,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.MembershipTurn;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.membership.state.ClaimRules;
@@ -44,6 +45,7 @@ import io.trefoil.core.model.Peer;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -146,8 +148,8 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     return context.table.count(state);
   }
 
-  /// Grows when [#members] has another member, or one with another state, other fixed data, or a
-  /// disk that is full or no longer is.
+  /// Grows when [#members] has another member, or one with another state, other fixed data, or one
+  /// that asks for other work.
   public long changes() {
     return context.table.changes();
   }
@@ -201,14 +203,48 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     return context.ownClaim.claim();
   }
 
-  /// Changes the data that this node publishes about itself. The incarnation stays, because it only
-  /// serves refutation. Others learn the new data from the next packet that this node sends them.
-  ///
-  /// @param epoch its map epoch
-  /// @param diskUse as in [NodeMetadata]
+  /// Publishes this node's map epoch and the use of its disk, as in [NodeMetadata].
   public void describe(long epoch, int diskUse) {
-    context.ownClaim.describe(epoch, diskUse);
-    context.table.put(context.ownClaim.claim());
+    describe(self().metadata().with(epoch, diskUse));
+  }
+
+  /// Publishes whether this node should be spared.
+  public void describe(Responsiveness own) {
+    describe(self().metadata().with(own));
+  }
+
+  /// Publishes this node's distance, and whether that makes it far.
+  ///
+  /// @param roundTripsNanos the round trips to some peers
+  public void measured(Map<NodeId, Long> roundTripsNanos) {
+    List<NodeId> peers = roundTripsNanos.keySet().stream().filter(this::isReachable).toList();
+    if (!peers.isEmpty()) {
+      long nanos =
+          peers.stream().map(roundTripsNanos::get).sorted().toList().get((peers.size() - 1) / 2);
+      var others = peers.stream().map(peer -> responsivenessOf(peer).distanceMillis()).toList();
+      describe(self().metadata().responsiveness().at(nanos / 1_000_000, others));
+    }
+  }
+
+  /// Others learn new data from the next packet that this node sends them. If it decides which work
+  /// this node gets, the incarnation rises, so that all members hear of it at once.
+  private void describe(NodeMetadata next) {
+    NodeMetadata before = self().metadata();
+    if (next.equals(before)) {
+      return;
+    }
+    context.ownClaim.describe(next);
+    if (!next.asksForSameWork(before) && context.ownClaim.isParticipating()) {
+      context.ownClaim.raiseIncarnation();
+      context.gossip.add(self());
+    }
+    context.table.put(self());
+  }
+
+  /// What a node has published about its speed; [Responsiveness#USUAL] if it is unknown.
+  public Responsiveness responsivenessOf(NodeId node) {
+    Claim held = context.table.get(node);
+    return held == null ? Responsiveness.USUAL : held.metadata().responsiveness();
   }
 
   /// This node has a map of the cluster with this id. Nodes of another cluster are no members.
@@ -237,26 +273,15 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
         describe(epoch, self().metadata().diskUse());
         gossiper.epochChanged();
       }
-      case Notice.DiskMeasured(int usePercent, _) -> diskMeasured(usePercent);
+      case Notice.DiskMeasured(int usePercent, _) ->
+          describe(self().metadata().epoch(), usePercent);
       case Notice.Commanded(Command.ForceCouncil(_, List<NodeId> givenUp)) ->
           givenUp.forEach(member -> claimRules.giveUp(member, turn));
-      case Notice.Commanded _, Notice.Stopped _ -> {
-        // Operators command the map.
+      case Notice.Commanded _, Notice.Stopped _, Notice.WarmedUp _ -> {
+        // These are for other parts of the node.
       }
       case Notice.Leaving() -> depart(MemberState.LEFT, Duration.ZERO, turn);
       case Notice.Restarting(Duration back) -> depart(MemberState.RESTARTING, back, turn);
-    }
-  }
-
-  /// Publishes how full the disk is. All members hear at once that it became full, or has space
-  /// again, because that decides whether they send values here.
-  private void diskMeasured(int usePercent) {
-    boolean wasFull = self().metadata().isFull();
-    describe(self().metadata().epoch(), usePercent);
-    if (self().metadata().isFull() != wasFull && context.ownClaim.isParticipating()) {
-      context.ownClaim.raiseIncarnation();
-      context.table.put(self());
-      context.gossip.add(self());
     }
   }
 

@@ -7,6 +7,10 @@ public final class HiddenKeys {
   /// The prefix of all hidden keys.
   public static final String PREFIX = "trefoil/hidden/";
 
+  /// The prefix of the keys with which a starting node warms up. Logs, metrics and the counts of
+  /// keys leave them out as well.
+  public static final String WARM_UP = PREFIX + "warm-up/";
+
   private HiddenKeys() {}
 
   /// The hidden key for a name such as `cursors/17`.
@@ -19,5 +23,10 @@ public final class HiddenKeys {
   /// Whether a key is hidden.
   public static boolean contains(Key key) {
     return key.text().startsWith(PREFIX);
+  }
+
+  /// Whether a key begins with [#WARM_UP].
+  public static boolean isOfWarmUp(Key key) {
+    return key.text().startsWith(WARM_UP);
   }
 }

@@ -71,6 +71,11 @@ final class MapDirectory implements ClusterDirectory {
     return membership.claimOf(node).filter(claim -> claim.metadata().isFull()).isPresent();
   }
 
+  @Override
+  public boolean asksToBeSpared(NodeId node) {
+    return membership.responsivenessOf(node).asksToBeSpared();
+  }
+
   /// Whether the map lists this node as a member that is not joining.
   boolean hasJoined() {
     return maps.map()

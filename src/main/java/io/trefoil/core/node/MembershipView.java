@@ -91,7 +91,12 @@ final class MembershipView implements NodeView {
             metadata.weight(),
             metadata.address());
     long unreachableNanos = membership.unreachableNanos(claim.subject(), now);
-    return new Liveness(member, presence(claim.state()), unreachableNanos, metadata.isFull());
+    return new Liveness(
+        member,
+        presence(claim.state()),
+        unreachableNanos,
+        metadata.isFull(),
+        metadata.responsiveness().isStarting());
   }
 
   private static Presence presence(MemberState state) {

@@ -61,6 +61,7 @@ import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,8 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final ListingMachine listings;
   private final SnapshotMachine snapshots;
   private final BroadcastMachine broadcasts;
+  private final SlowStart slowStart;
+  private final Pacer pacer;
 
   /// The messages that wait for the end of a snapshot's pause. To the other machines, the pause
   /// looks like a slow network.
@@ -156,7 +159,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.clones = new CloneFilter(self, recoveredState.run(), membership, this::map);
     this.directory = new MapDirectory(self, maps, membership);
     RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
-    var pacer = new Pacer(settings.copyPolicy().percent(), settings.copyPolicy().bytesPerSecond());
+    this.pacer = new Pacer(settings.copyPolicy().percent(), settings.copyPolicy().bytesPerSecond());
     this.registers =
         new RegisterMachine(
             self.id(), directory, clock, chance.of("register"), pacer, forRegisters);
@@ -177,6 +180,12 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             registers::get);
     recoveredState.log().ifPresent(watches::restore);
     registers.recordChanges(watches.recorder());
+    this.slowStart =
+        new SlowStart(
+            rules.contains(Rule.START_SLOWLY) ? settings.slowStart() : Duration.ZERO,
+            recoveredState.map().filter(map -> map.members().size() > 1).isPresent(),
+            membership,
+            stabilizer);
   }
 
   /// The hash of the cluster's name that every packet carries.
@@ -224,13 +233,24 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     return clock;
   }
 
-  /// Whether this node should get requests from clients.
+  /// The slow start, to read its state.
+  public SlowStart slowStart() {
+    return slowStart;
+  }
+
+  /// Whether this node should get requests from clients: it [is in service][#isInService], and its
+  /// [SlowStart] is over.
+  public boolean isReady() {
+    return isInService() && !slowStart.isUnderWay();
+  }
+
+  /// Whether this node is a full member that can serve clients.
   ///
   /// It must be a member that is not joining, and hold a lease. The map says whether it is joining,
   /// so a restart neither shortens a join nor begins one, and data that moves later takes no member
-  /// out of service. It is not ready either while it is isolated, or [is a second
+  /// out of service. It is not in service either while it is isolated, or [is a second
   /// cluster][#isSecondCluster].
-  public boolean isReady() {
+  public boolean isInService() {
     return directory.hasJoined() && mayVote() && !membership.isIsolated() && !isSecondCluster();
   }
 
@@ -338,7 +358,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private void take(Input<Envelope, Alarm> input, NodeTurn turn) {
     switch (input) {
       case Input.Heard(Peer from, Envelope envelope) -> heard(from, envelope, turn);
-      case Input.Fired(Alarm alarm, long late) -> fired(alarm, late, turn);
+      case Input.Fired(Alarm alarm, long late) -> {
+        fired(alarm, late, turn);
+        if (alarm instanceof Alarm.OfRegister(RegisterAlarm.PulseDue _)) {
+          assessSpeed(turn.now);
+        }
+      }
+      case Input.Told(Notice.WarmedUp _) -> slowStart.warmedUp();
       case Input.Persisted(long requestId) -> persisted(requestId, turn);
       case Input.Fetched(long requestId, var register) ->
           toRegisters(new Input.Fetched<>(RequestOwner.inner(requestId), register), turn);
@@ -536,6 +562,17 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
   }
 
+  /// Decides whether this node asks the others to spare it.
+  private void assessSpeed(Now now) {
+    maps.map().ifPresent(map -> slowStart.update(map, directory.mayVote(now), now));
+    pacer.ignoreVotes(slowStart.isCatchingUpAside());
+    // While its own clients queue up, a node cannot tell a slow link from its load. And moving its
+    // keys to other proposers would be more work just then.
+    if (registers.waitingOperations() == 0 || membership.responsivenessOf(id()).isFar()) {
+      membership.measured(clock.roundTripsNanos());
+    }
+  }
+
   private void joined(ClusterMap map) {
     membership.joined(map.clusterId(), map.members().stream().map(MapMember::address).toList());
     clock.mapAdopted(map.members().stream().map(MapMember::id).toList());
@@ -567,11 +604,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       if (event instanceof Event.MapAdopted(long epoch)) {
         Notice notice = new Notice.MapAdopted(epoch);
         maps.map().ifPresent(Node.this::joined);
+
         toMembership(new Input.Told<>(notice), this);
         toRegisters(new Input.Told<>(notice), this);
         toStabilizer(new Input.Told<>(notice), this);
         toListings(new Input.Told<>(notice), this);
         toWatches(new Input.Told<>(notice), this);
+        assessSpeed(now);
       }
       out.emit(new Effect.Announce<>(event));
     }

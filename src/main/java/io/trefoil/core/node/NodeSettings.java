@@ -38,6 +38,7 @@ import java.util.Set;
 /// @param membership settings of the membership protocol
 /// @param policy when the map changes, and how
 /// @param copyPolicy how fast replicas are made, and how often they are compared
+/// @param slowStart the longest [SlowStart]; zero for none
 public record NodeSettings(
     String cluster,
     String name,
@@ -55,7 +56,8 @@ public record NodeSettings(
     WatchMemory watchMemory,
     MembershipSettings membership,
     MapPolicy policy,
-    CopyPolicy copyPolicy) {
+    CopyPolicy copyPolicy,
+    Duration slowStart) {
 
   /// What the node tells other nodes about itself.
   NodeMetadata metadata() {

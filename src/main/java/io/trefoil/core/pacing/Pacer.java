@@ -17,8 +17,7 @@ import java.util.Map;
 ///
 /// Each [WorkKind] has its own pauses, so that no kind can starve another. Kinds that are active at
 /// the same time divide the share by their weights. Only successful work is reported, so that
-/// waiting for a dead peer causes no pause. A kind with a *burst* can save up that much of its
-/// share while it rests, as in a token bucket.
+/// waiting for a dead peer causes no pause.
 ///
 /// Copying has a second limit in bytes per second ([#mayCopy], [#copied]), which also applies
 /// without clients. All times are on the monotonic clock.
@@ -47,12 +46,12 @@ public final class Pacer {
   private final Map<WorkKind, Account> accounts = new EnumMap<>(WorkKind.class);
   private long clientsUntilNanos = LONG_AGO;
   private long bytesPaidNanos = LONG_AGO;
+  private boolean ignoresVotes;
 
   /// The state of one kind of work. `countedNanos` is the end of the last work that was counted,
-  /// and `paidNanos` the end of the pause that all counted work has earned. `savedNanos` is the
-  /// work that may still be done without a pause.
+  /// and `paidNanos` the end of the pause that all counted work has earned.
   private static final class Account {
-    long savedNanos;
+
     long countedNanos = LONG_AGO;
     long paidNanos = LONG_AGO;
   }
@@ -67,10 +66,27 @@ public final class Pacer {
     }
   }
 
-  /// Records that the node works for a client, whether that is connected to this node or to
-  /// another.
+  /// Records that the node works for one of its own clients.
   public void clientServed(Now now) {
     clientsUntilNanos = now.nanos() + PRESENT_NANOS;
+  }
+
+  /// Records that the node votes on the operation of any node's client.
+  public void voted(Now now) {
+    if (!ignoresVotes) {
+      clientServed(now);
+    }
+  }
+
+  /// Sets whether the other voters are a quorum without this node, so that no client waits for its
+  /// votes.
+  public void ignoreVotes(boolean value) {
+    ignoresVotes = value;
+  }
+
+  /// Whether clients have used this node lately, so that background work is paced.
+  public boolean hasClients(Now now) {
+    return now.nanos() < clientsUntilNanos;
   }
 
   /// Records a successful piece of work, and extends the pause of its kind. If pieces of one kind
@@ -78,18 +94,13 @@ public final class Pacer {
   ///
   /// @param beganNanos when the piece began, on the monotonic clock
   public void worked(WorkKind kind, long beganNanos, Now now) {
-    if (now.nanos() >= clientsUntilNanos) {
+    if (!hasClients(now)) {
       return;
     }
     Account own = accounts.get(kind);
     long took = Math.min(now.nanos() - Math.max(beganNanos, own.countedNanos), MAX_WORK_NANOS);
     long from = now.nanos() - took;
-    long rested = Math.max(0, from - own.paidNanos);
-    long saved = Math.min(own.savedNanos + rested / 100 * percent, kind.burstNanos);
-    long free = Math.min(took, saved);
-    long withPause =
-        free + (took - free) * 100 * weightsAtWork(kind, from) / ((long) percent * kind.weight);
-    own.savedNanos = saved - free;
+    long withPause = took * 100 * weightsAtWork(kind, from) / ((long) percent * kind.weight);
     own.countedNanos = now.nanos();
     own.paidNanos =
         Math.min(Math.max(own.paidNanos, from) + withPause, now.nanos() + MAX_PAUSE_NANOS);

@@ -1,14 +1,11 @@
 package io.trefoil.core.pacing;
 
-import java.time.Duration;
-
 /// The kinds of background work, the most urgent first.
 public enum WorkKind {
   /// Copying partitions to nodes that have newly become their voters.
   MISSING(32, "partitions"),
-  /// Comparisons of replicas that may differ. After a short outage there is little to do, and the
-  /// next step of a rolling restart waits for it, so this kind has a burst.
-  DIFFERING(8, "partitions", Duration.ofSeconds(10)),
+  /// Comparisons of replicas that may differ.
+  DIFFERING(8, "partitions"),
 
   /// Removing expired values. Their number is unknown, so the backlog is how far the sweep is
   /// behind.
@@ -29,15 +26,7 @@ public enum WorkKind {
   /// The unit of this kind's backlog.
   public final String unit;
 
-  /// How long this kind may work without pauses after a long rest.
-  final long burstNanos;
-
   WorkKind(int weight, String unit) {
-    this(weight, unit, Duration.ZERO);
-  }
-
-  WorkKind(int weight, String unit, Duration burst) {
-    this.burstNanos = burst.toNanos();
     this.weight = weight;
     this.unit = unit;
   }

@@ -10,6 +10,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
@@ -442,7 +443,9 @@ public final class RegisterMachine
   /// since through another node. So the length of the freeze is subtracted from the timeout, and a
   /// request with no time left is refused (`Rule.STOP_AT_DEADLINE`).
   private void asked(long number, Request request, Source source) {
-    pacer.clientServed(turn.now());
+    if (!HiddenKeys.isOfWarmUp(request.operation().key())) {
+      pacer.clientServed(turn.now());
+    }
     long left = request.timeoutMillis() - freezeDetector.waitedMillis();
     if (!rules.contains(Rule.STOP_AT_DEADLINE)) {
       admission.asked(number, request, source, turn);
@@ -471,12 +474,12 @@ public final class RegisterMachine
       if (record.isExpiryTombstone()) {
         expirySweeper.remainsWritten(1, turn);
       } else {
-        pacer.clientServed(turn.now());
+        pacer.voted(turn.now());
         expirySweeper.valuesWritten(record.expiresAtMillis() == 0 ? 0 : 1, turn);
       }
     } else if (message instanceof RegisterMessage.Read read
         && (read.kind() == OperationKind.READ || read.kind() == OperationKind.TRANSACTION)) {
-      pacer.clientServed(turn.now());
+      pacer.voted(turn.now());
     } else if (message instanceof RegisterMessage.StoreOutcomes rows) {
       expirySweeper.remainsWritten(rows.outcomes().size(), turn);
     }
@@ -546,7 +549,11 @@ public final class RegisterMachine
         admission.stopped(turn);
         collector.suspectAll(pending, turn.nanos());
       }
-      case Notice.SeedsResolved _, Notice.Commanded _, Notice.Leaving _, Notice.Restarting _ -> {
+      case Notice.SeedsResolved _,
+          Notice.Commanded _,
+          Notice.Leaving _,
+          Notice.WarmedUp _,
+          Notice.Restarting _ -> {
         // Nothing changes about the registers.
       }
     }

@@ -150,6 +150,12 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return neverComplete.get();
   }
 
+  /// How many replicas that a clean stop has saved still lack what they missed since. After a crash
+  /// this is 0: the replicas must be read first, which takes as long as the store is large.
+  public int catchingUp() {
+    return table.catchingUp();
+  }
+
   /// Whether this node votes for a partition, its replica is complete and in sync with all other
   /// voters, and no key of it has been pending for too long.
   public boolean isFullyReplicated(int partition) {
@@ -269,6 +275,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
           Notice.SeedsResolved _,
           Notice.Leaving _,
           Notice.Stopped _,
+          Notice.WarmedUp _,
           Notice.Restarting _ -> {
         // These notices do not affect stabilization.
       }

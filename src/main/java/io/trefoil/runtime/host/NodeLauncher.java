@@ -281,7 +281,8 @@ public class NodeLauncher {
     Thread.ofPlatform().daemon().start(() -> Quarkus.asyncExit(RESTART));
   }
 
-  private static HttpPort http() {
+  /// Where this process serves HTTP.
+  public static HttpPort http() {
     Config config = ConfigProvider.getConfig();
     boolean hasTls =
         config

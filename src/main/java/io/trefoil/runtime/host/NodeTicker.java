@@ -2,6 +2,7 @@ package io.trefoil.runtime.host;
 
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.node.Node;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.observe.NodeMetrics;
@@ -102,10 +103,15 @@ final class NodeTicker {
     }
     ticks++;
     status.heartbeat();
+    if (status.isWarm() && !node.slowStart().isWarm()) {
+      host.deliver(new Notice.WarmedUp());
+    }
     disk.measure();
     damage.tick();
     if (System.nanoTime() - surveyDueNanos >= 0) {
       survey();
+    } else if (node.isReady() && status.readiness().isStarting()) {
+      report();
     }
     reports.tick(stability);
   }
@@ -134,7 +140,12 @@ final class NodeTicker {
     ReplicationHealth health = node.maps().summary();
     PartitionCounts counts = PartitionCounts.of(node.map(), health, node.membership()::isReachable);
     long epoch = node.maps().epoch();
-    return new Stability(epoch, health.isStableIn(epoch), counts);
+    boolean isStable =
+        health.isStableIn(epoch)
+            && node.map().orElseThrow().members().stream()
+                .flatMap(member -> node.membership().claimOf(member.id()).stream())
+                .noneMatch(Claim::isStarting);
+    return new Stability(epoch, isStable, counts);
   }
 
   private void publish(Stability now) {

@@ -2,11 +2,12 @@ package io.trefoil.runtime.observe;
 
 import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import java.util.List;
 
-/// Several listeners as one.
+/// Several listeners as one. They are not told of the operations of a warm-up.
 public final class NodeListeners implements NodeListener {
 
   private final List<NodeListener> all;
@@ -25,20 +26,23 @@ public final class NodeListeners implements NodeListener {
 
   @Override
   public void operationBegan(long number, Request request, Context parent) {
-    for (NodeListener listener : all) {
+    for (NodeListener listener : of(request)) {
       listener.operationBegan(number, request, parent);
     }
   }
 
   @Override
   public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
-    for (NodeListener listener : all) {
+    for (NodeListener listener : of(request)) {
       listener.operationEnded(number, request, outcome, nanos);
     }
   }
 
   @Override
   public void announced(Event event) {
+    if (event instanceof Event.ReplicaServed served && HiddenKeys.isOfWarmUp(served.key())) {
+      return;
+    }
     boolean isOfOperation = event instanceof Event.Step || event instanceof Event.ReplicaServed;
     for (NodeListener listener : isOfOperation ? ofOperations : all) {
       listener.announced(event);
@@ -50,5 +54,9 @@ public final class NodeListeners implements NodeListener {
     for (NodeListener listener : all) {
       listener.writesCommitted(writes, nanos);
     }
+  }
+
+  private List<NodeListener> of(Request request) {
+    return HiddenKeys.isOfWarmUp(request.operation().key()) ? List.of() : all;
   }
 }

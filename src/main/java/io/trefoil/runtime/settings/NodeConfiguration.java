@@ -79,6 +79,7 @@ public record NodeConfiguration(
         node.watchMemory(),
         node.membership(),
         node.policy(),
-        node.copyPolicy());
+        node.copyPolicy(),
+        node.slowStart());
   }
 }

@@ -91,7 +91,8 @@ public final class SettingsReader {
         memory.watches(),
         membership(),
         policy(),
-        copyPolicy());
+        copyPolicy(),
+        settings.slowStart());
   }
 
   private AdmissionSettings admission(MemoryPlan memory) {

@@ -78,6 +78,13 @@ public interface TrefoilSettings {
   @WithDefault("1s")
   Duration shutdownDelay();
 
+  /// The longest time for which a node that has restarted or joined reports that it is not ready,
+  /// while it warms up and catches up. If most nodes are starting, a third of it applies. With `0s`
+  /// a node is ready at once, and its first clients may wait or be refused.
+  @Bounds(min = "0s", max = "1h")
+  @WithDefault("90s")
+  Duration slowStart();
+
   /// All memory of the node, such as `512M` or `4G`; at least `384M`. If not set: the container's
   /// limit, else `512M`. The heap, the store's cache and all budgets follow from it. More makes a
   /// large store faster.

@@ -56,6 +56,7 @@ public record ClusterSummary(String level, String message, String reason, String
         .or(() -> silent(view))
         .or(() -> tooFew(view, members))
         .or(() -> joining(view))
+        .or(() -> starting(view))
         .or(() -> unstable(view))
         .or(() -> twoZones(view, members))
         .orElseGet(
@@ -280,6 +281,15 @@ public record ClusterSummary(String level, String message, String reason, String
 
   private static List<String> names(List<Activity> joins) {
     return joins.stream().flatMap(join -> join.member().stream()).toList();
+  }
+
+  private static Optional<ClusterSummary> starting(ClusterView view) {
+    return view.starting().isEmpty()
+        ? Optional.empty()
+        : warning(
+            are(view.starting()) + " starting",
+            "A restarted member is ready when it has caught up and answers promptly.",
+            WAIT);
   }
 
   private static Optional<ClusterSummary> unstable(ClusterView view) {

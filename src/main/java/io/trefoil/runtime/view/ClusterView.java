@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 /// @param name the cluster's name, as configured
 /// @param id the cluster's id, 16 hexadecimal digits; empty while no map is known
 /// @param epoch the cluster map's version; 0 while none is known
-/// @param stable whether every partition is fully replicated, and no node has a surplus replica;
-///   false while no map is known
+/// @param stable whether every partition is fully replicated, no node has a surplus replica, and
+///   none is starting; false while no map is known
 /// @param replication how many replicas each key should have; 0 while no map is known
 /// @param council the members that decide on the next map, at most five
 /// @param steward the council member that proposes map changes; empty if there is none
@@ -36,6 +36,8 @@ import java.util.function.Predicate;
 ///   disks hold is brought in when they return
 /// @param silent the names of the live members that were asked for their load, and have not
 ///   answered in time
+/// @param starting the names of the live members that have just started, and are not ready yet
+/// @param far the names of the live members that are spared because of a slow link
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
 /// @param members all members in the map or known to membership, in order of node id
@@ -57,6 +59,8 @@ public record ClusterView(
     List<String> outdated,
     List<String> awaited,
     List<String> silent,
+    List<String> starting,
+    List<String> far,
     List<BlockedPath> blocked,
     boolean cloned,
     List<Member> members,

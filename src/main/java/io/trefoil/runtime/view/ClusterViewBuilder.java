@@ -130,11 +130,13 @@ public final class ClusterViewBuilder {
   public ClusterView build(
       String cluster, NodeId self, long skewMillis, Collection<Integer> damaged) {
     var forecast = map.map(known -> new OutageForecast(known, policy, this::isAlive, awayFor));
+    List<String> starting =
+        names(claim -> claim.isStarting() && mapMember(claim.subject()).isPresent());
     return new ClusterView(
         cluster,
         map.map(known -> "%016x".formatted(known.clusterId())),
         map.map(ClusterMap::epoch).orElse(0L),
-        map.map(known -> health.isStableIn(known.epoch())).orElse(false),
+        map.map(known -> health.isStableIn(known.epoch()) && starting.isEmpty()).orElse(false),
         map.map(ClusterMap::replication).orElse(0),
         map.map(ClusterMap::council).orElse(List.of()),
         steward,
@@ -145,7 +147,9 @@ public final class ClusterViewBuilder {
         List.copyOf(damaged),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
-        silent(),
+        names(claim -> isSilent.test(claim.subject())),
+        starting,
+        names(claim -> isAlive(claim.subject()) && claim.metadata().responsiveness().isFar()),
         blockedPaths(),
         isClone,
         members(self, skewMillis),
@@ -167,9 +171,9 @@ public final class ClusterViewBuilder {
         .toList();
   }
 
-  private List<String> silent() {
+  private List<String> names(Predicate<Claim> which) {
     return claims.values().stream()
-        .filter(claim -> isSilent.test(claim.subject()))
+        .filter(which)
         .map(claim -> claim.metadata().name())
         .sorted()
         .toList();

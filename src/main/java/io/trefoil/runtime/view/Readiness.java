@@ -14,14 +14,16 @@ import java.util.stream.Collectors;
 
 /// Whether a node is ready for clients, with the reason.
 ///
-/// @param ready whether the node is in the cluster map, has finished joining and holds the
-///   council's lease. Data that moves later, and the failure of a minority, leave a member ready.
+/// @param ready whether the node is in the cluster map, has finished joining and its slow start,
+///   and holds the council's lease. Data that moves later, and the failure of a minority, leave a
+///   member ready.
 /// @param reason a message, also if it is ready
 /// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`, during
 ///   the node's join `partitionsInShare` and `joinBlocked`, `diskUsePercent` (100 if the node takes
-///   no new values), `bytesLeft` once it is known, `lease`, `draining` during a shutdown, and while
-///   the node is not ready `waitingFor`, the silent seeds separated by commas, and `unknownHosts`;
-///   values are strings, numbers or booleans
+///   no new values), `bytesLeft` once it is known, `lease`, `warm`, `partitionsBehind` and
+///   `inService` (whether nothing else is missing) during the slow start, `draining` during a
+///   shutdown, and while the node is not ready `waitingFor`, the silent seeds separated by commas,
+///   and `unknownHosts`; values are strings, numbers or booleans
 public record Readiness(boolean ready, String reason, Map<String, Object> data) {
 
   /// The reason if members know a later run of the node.
@@ -39,6 +41,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     data.put("epoch", node.maps().epoch());
     data.put("lease", node.mayVote());
     putJoin(node, data);
+    if (node.slowStart().isUnderWay()) {
+      data.put("warm", node.slowStart().isWarm());
+      data.put("inService", node.isInService());
+      data.put("partitionsBehind", (long) node.slowStart().partitionsBehind());
+    }
     data.put("bytesCopied", node.stabilizer().copiedBytes());
     data.put("diskUsePercent", (long) node.membership().self().metadata().diskUse());
     if (!ready) {
@@ -54,10 +61,17 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     return new Readiness(ready, reason, data);
   }
 
-  /// Whether the node can serve clients: it is ready, or it is only still joining. A joining node
-  /// with a lease passes all requests on to the replicas, as any other node does.
+  /// Whether the node can serve clients: it is ready, or it is only still starting or joining. Such
+  /// a node with a lease passes all requests on to the replicas, as any other node does.
   public boolean canServe() {
-    return ready || data.containsKey("partitionsInShare") && Boolean.TRUE.equals(data.get("lease"));
+    return ready
+        || isStarting() && Boolean.TRUE.equals(data.get("inService"))
+        || data.containsKey("partitionsInShare") && Boolean.TRUE.equals(data.get("lease"));
+  }
+
+  /// Whether the node is in its [slow start][io.trefoil.core.node.SlowStart].
+  public boolean isStarting() {
+    return data.containsKey("warm") && !data.containsKey("draining");
   }
 
   /// Whether the node is joining, and its join does not advance.
@@ -162,6 +176,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     }
     if (!node.mayVote()) {
       return "The node has no lease: it has not heard from a majority of the council recently.";
+    }
+    if (node.isInService()) {
+      return node.slowStart().isWarm() && node.slowStart().partitionsBehind() > 0
+          ? "The node is catching up with the writes that it has missed."
+          : "The node is warming up: it does not answer promptly yet.";
     }
     return node.join()
         .map(Readiness::joining)

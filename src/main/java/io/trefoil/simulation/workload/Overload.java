@@ -16,7 +16,6 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -46,11 +45,6 @@ public final class Overload implements Workload {
   /// time.
   private static final double MIN_RATIO_AFTERWARDS = 0.75;
 
-  /// A node that is far slower than the others may not finish a write in time, as its coordinator
-  /// or as its proposer. So with such a node, one outcome may be unknown for so many completed
-  /// ones.
-  private static final int COMPLETED_PER_UNKNOWN = 1_000;
-
   private static final int LIGHT_CLIENT = -1;
   private static final Duration LIGHT_PAUSE = Duration.ofMillis(500);
 
@@ -78,14 +72,9 @@ public final class Overload implements Workload {
   private int wanted;
   private int started;
 
-  /// The clients whose first operation has no answer yet. A new connection looks light, so these
-  /// operations can take all slots for light work, and the light client may be refused meanwhile.
-  private final BitSet newcomers = new BitSet();
-
   private long completed;
   private long firstCompleted;
-  private long allCompleted;
-  private long unknown;
+
   private boolean isMeasuring;
   private boolean isDone;
 
@@ -96,8 +85,8 @@ public final class Overload implements Workload {
   }
 
   /// Any shape, with nodes that complete some hundred operations a second. One slow node takes up
-  /// to about a millisecond for each step. A slower one could spend seconds on refusing its crowd,
-  /// and be declared dead.
+  /// to about a millisecond for each step. A slower one spends so much of its time on refusing its
+  /// crowd that the throughput falls by more than a tenth.
   public static Overload draw(RandomGenerator random) {
     Shape shape = Shape.values()[random.nextInt(Shape.values().length)];
     long nanos = random.nextLong(250_000, 400_000);
@@ -147,7 +136,7 @@ public final class Overload implements Workload {
     isDone = clientsPerNode.isEmpty();
     wanted = isDone ? 0 : clientsPerNode.getFirst() * entrances();
     while (started < wanted) {
-      newcomers.set(started);
+
       work(started++);
     }
     if (isDone) {
@@ -193,18 +182,13 @@ public final class Overload implements Workload {
         outcome -> {
           if (isCompleted(outcome)) {
             completed++;
-            allCompleted++;
-          } else if (!(outcome.orElse(null) instanceof Outcome.NotDone)
-              && ++unknown > maxUnknown()) {
+
+          } else if (!(outcome.orElse(null) instanceof Outcome.NotDone)) {
             world.violated(CLEAN, operation + " ended with " + outcome);
           }
-          newcomers.clear(client);
+
           work(client);
         });
-  }
-
-  private long maxUnknown() {
-    return shape == Shape.ONE_SLOW_NODE ? allCompleted / COMPLETED_PER_UNKNOWN : 0;
   }
 
   private int entrances() {
@@ -212,7 +196,7 @@ public final class Overload implements Workload {
   }
 
   private void writeLightly() {
-    boolean mustSucceed = isMeasuring && newcomers.isEmpty();
+    boolean mustSucceed = isMeasuring;
     clients.ask(
         LIGHT_CLIENT,
         put(new Key("light")),

@@ -115,6 +115,10 @@ public sealed interface Fault {
   /// Packets wait in its socket meanwhile.
   record SlowProcessor(int host, Duration stepTime) implements Fault {}
 
+  /// A process starts on a host that has none, and its processor is slower by a factor for a while.
+  /// Only then does the host find it warm.
+  record ColdStart(int host, int factor, Duration lasting) implements Fault {}
+
   /// A disk becomes slower by a factor.
   record SlowDisk(int host, double factor) implements Fault {}
 }

@@ -94,6 +94,7 @@ public final class Trace implements Observer {
       case Notice.Restarting _ -> 6;
       case Notice.DiskMeasured _ -> 7;
       case Notice.Stopped _ -> 8;
+      case Notice.WarmedUp _ -> 9;
     };
   }
 

@@ -213,6 +213,24 @@ public final class World {
 
   /// Starts a process on a host that has none.
   public void start(Host host) {
+    if (host.status == Status.DOWN) {
+      launch(host);
+      tell(host, new Notice.WarmedUp());
+    }
+  }
+
+  private void startCold(Host host, int factor, Duration lasting) {
+    launch(host);
+    host.processor.stepNanos *= factor;
+    after(
+        lasting,
+        () -> {
+          host.processor.stepNanos /= factor;
+          tell(host, new Notice.WarmedUp());
+        });
+  }
+
+  private void launch(Host host) {
     if (host.status != Status.DOWN) {
       return;
     }
@@ -242,6 +260,8 @@ public final class World {
     switch (fault) {
       case Fault.Crash(int host) -> eventLoop.crash(hosts.get(host));
       case Fault.Restart(int host) -> start(hosts.get(host));
+      case Fault.ColdStart(int host, int factor, Duration lasting) ->
+          startCold(hosts.get(host), factor, lasting);
       case Fault.Wipe(int host) -> startOn(new VirtualDisk(drawIdentity()), hosts.get(host));
       case Fault.Copy(int host) -> hosts.get(host).copy = Optional.of(hosts.get(host).disk.copy());
       case Fault.Restore(int host) ->

@@ -241,6 +241,7 @@ public record WorldSettings(
         WatchMemory.LARGEST,
         MembershipSettings.DEFAULT,
         policy,
-        copyPolicy);
+        copyPolicy,
+        Duration.ofSeconds(90));
   }
 }

@@ -6,6 +6,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 import io.trefoil.core.machine.Notice.DiskMeasured;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.wire.proto.MembershipProto;
@@ -82,6 +83,9 @@ final class ClaimCodec {
         .setEpoch(metadata.epoch())
         .setDiskUse(metadata.diskUse())
         .setFounding(metadata.founding())
+        .setStarting(metadata.responsiveness().isStarting())
+        .setFar(metadata.responsiveness().isFar())
+        .setDistanceMillis(metadata.responsiveness().distanceMillis())
         .build();
   }
 
@@ -89,6 +93,8 @@ final class ClaimCodec {
       throws UndecodableException {
     unless(wire.getWireVersion() >= 0, "wire-version");
     unless(wire.getDiskUse() >= 0 && wire.getDiskUse() <= DiskMeasured.FULL, "disk-use");
+    int distance = wire.getDistanceMillis();
+    unless(distance >= 0 && distance <= Responsiveness.MAX_MILLIS, "distance");
     return new NodeMetadata(
         ModelCodec.name(wire.getName()),
         ModelCodec.decode(wire.getAddress()),
@@ -98,7 +104,8 @@ final class ClaimCodec {
         wire.getWireVersion(),
         ModelCodec.epoch(wire.getEpoch()),
         wire.getDiskUse(),
-        wire.getFounding());
+        wire.getFounding(),
+        new Responsiveness(wire.getStarting(), wire.getFar(), distance));
   }
 
   private static MembershipProto.MemberState encode(MemberState state) {

@@ -85,6 +85,8 @@ class OperatorResourceTest extends ApiTest {
         view.outdated(),
         view.awaited(),
         view.silent(),
+        List.of(),
+        List.of(),
         view.blocked(),
         view.cloned(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),

@@ -57,6 +57,8 @@ public final class ExampleViews {
           List.of("node-c"),
           List.of("node-b"),
           List.of("node-d"),
+          List.of(),
+          List.of(),
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           false,
           List.of(
@@ -144,6 +146,8 @@ public final class ExampleViews {
           List.of(),
           Optional.empty(),
           0,
+          List.of(),
+          List.of(),
           List.of(),
           List.of(),
           List.of(),

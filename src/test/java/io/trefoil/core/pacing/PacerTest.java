@@ -32,7 +32,7 @@ class PacerTest {
 
   @Test
   void allKindsDivideOneShareByUrgency() {
-    workForAMinute(true, WorkKind.values()); // This uses up the burst.
+    workForAMinute(true, WorkKind.values());
     Map<WorkKind, Integer> millis = workForAMinute(true, WorkKind.values());
 
     assertEquals(30_000, millis.values().stream().mapToInt(each -> each).sum(), 200);
@@ -41,12 +41,18 @@ class PacerTest {
   }
 
   @Test
-  void comparisonsRunWithoutPausesAfterARestButNotForLong() {
+  void comparisonsArePacedFromTheirBeginning() {
     pacer = new Pacer(10, 1);
+    assertEquals(6_000, workForAMinute(true, WorkKind.DIFFERING).get(WorkKind.DIFFERING), 100.0);
+  }
 
-    int millis = workForAMinute(true, WorkKind.DIFFERING).get(WorkKind.DIFFERING);
-
-    assertEquals(10_000 + 50_000 / 10, millis, 100.0);
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void votesCausePausesOnlyIfClientsWaitForThem(boolean areIgnored) {
+    pacer.ignoreVotes(areIgnored);
+    pacer.voted(at(0));
+    pacer.worked(WorkKind.DIFFERING, 0, at(300));
+    assertEquals(areIgnored, mayWork(WorkKind.DIFFERING, 300));
   }
 
   @Test

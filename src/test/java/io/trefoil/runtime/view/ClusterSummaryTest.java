@@ -304,6 +304,8 @@ class ClusterSummaryTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
+            List.of(),
             List.of(blocked),
             isCloned,
             members,

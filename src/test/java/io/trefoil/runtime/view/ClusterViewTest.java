@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -59,6 +60,8 @@ class ClusterViewTest {
             Optional.empty(),
             0,
             List.of(7),
+            List.of(),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -278,7 +281,8 @@ class ClusterViewTest {
   private static Claim claim(NodeId node, MemberState state) {
     long n = node.bits();
     NodeMetadata metadata =
-        new NodeMetadata("n" + n, address(n), "z", 1, "h" + n + ":8080", 1, 5, 41, 0);
+        new NodeMetadata(
+            "n" + n, address(n), "z", 1, "h" + n + ":8080", 1, 5, 41, 0, Responsiveness.USUAL);
     return new Claim(node, 1, 0, state, node, Duration.ZERO, metadata);
   }
 

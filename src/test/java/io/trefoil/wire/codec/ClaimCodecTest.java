@@ -11,6 +11,7 @@ import io.trefoil.core.membership.protocol.MembershipMessage.Gossip;
 import io.trefoil.core.membership.protocol.MembershipMessage.Ping;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberState;
@@ -49,7 +50,16 @@ class ClaimCodecTest {
     var address = new Address("2001:db8:1234:5678:9abc:def0:1234:5678", 65_535);
     var metadata =
         new NodeMetadata(
-            "trefoil-12345", address, "eu-central-1a", 1, address.toString(), 1, 9_999, 99, -1);
+            "trefoil-12345",
+            address,
+            "eu-central-1a",
+            1,
+            address.toString(),
+            1,
+            9_999,
+            99,
+            -1,
+            new Responsiveness(true, true, 10_000));
     Claim claim = Claim.own(new NodeId(-1), 1_000, 1_000, MemberState.ALIVE, metadata);
     int room = MembershipSettings.DEFAULT.gossip().payloadBytes() / claim.encodedBytes();
 

@@ -82,6 +82,8 @@ final class ClusterSite {
     command.environment().keySet().removeIf(FOREIGN.asMatchPredicate());
     // In a container, each node would take all of its memory. A setting replaces this.
     command.environment().put("TREFOIL_MEMORY", "512M");
+    // A test waits for a restarted node, and no crowd of clients does.
+    command.environment().put("TREFOIL_SLOW_START", "0s");
     return command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log));
   }
 

@@ -76,6 +76,11 @@ public final class LivenessSnapshot {
     return alive.stream().map(MapMember::id).filter(this::isFull).toList();
   }
 
+  /// Whether a node is alive, but has just started and is not ready for clients yet.
+  boolean isStarting(NodeId node) {
+    return isAlive(node) && byId.get(node).isStarting();
+  }
+
   /// Whether a node announced that it left for good.
   boolean hasLeft(NodeId node) {
     return is(node, Presence.LEFT);

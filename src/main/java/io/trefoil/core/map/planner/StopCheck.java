@@ -84,6 +84,15 @@ final class StopCheck {
     return Optional.of(blocked.size() + " partitions would take no new values; " + full);
   }
 
+  /// Names a member that stays, and cannot take over the leaver's clients and votes yet; empty if
+  /// there is none, or if the leaver does not run.
+  Optional<String> starting(NodeId leaver, LivenessSnapshot snapshot) {
+    return staying.stream()
+        .filter(node -> snapshot.isAlive(leaver) && snapshot.isStarting(node))
+        .findFirst()
+        .map(node -> name(node) + " has just started, and is not ready yet");
+  }
+
   private static boolean isQuorum(ReplicaSet set, Predicate<NodeId> counts) {
     return Quorum.isMet(set, set.all().stream().filter(counts).toList());
   }

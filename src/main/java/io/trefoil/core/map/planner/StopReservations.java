@@ -60,7 +60,11 @@ public final class StopReservations {
     staying.removeAll(leaves.keySet());
     staying.remove(leaver);
     var check = new StopCheck(map, reports, staying);
-    var missing = check.missing(leaver).or(() -> check.missingSpace(leaver, snapshot));
+    var missing =
+        check
+            .missing(leaver)
+            .or(() -> check.missingSpace(leaver, snapshot))
+            .or(() -> check.starting(leaver, snapshot));
     if (missing.isEmpty() && !question.isDryRun()) {
       leaves.put(leaver, new Leave(nanos + RESERVED.toNanos(), reports.lastOf(leaver)));
     }

@@ -7,7 +7,13 @@ package io.trefoil.core.map.protocol;
 /// @param presence whether it answers
 /// @param forNanos how long it has not answered; 0 if it does
 /// @param isFull whether its disk takes no new values
-public record Liveness(MapMember member, Presence presence, long forNanos, boolean isFull) {
+/// @param isStarting whether it has just started, and is not ready for clients yet
+public record Liveness(
+    MapMember member, Presence presence, long forNanos, boolean isFull, boolean isStarting) {
+  /// A node that is not starting.
+  public Liveness(MapMember member, Presence presence, long forNanos, boolean isFull) {
+    this(member, presence, forNanos, isFull, false);
+  }
 
   /// Whether a node answers.
   public enum Presence {

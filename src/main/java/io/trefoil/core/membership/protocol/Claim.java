@@ -25,7 +25,7 @@ public record Claim(
     Duration absence,
     NodeMetadata metadata) {
 
-  private static final int FIXED_BYTES = 117;
+  private static final int FIXED_BYTES = 124;
 
   /// The most refutations that a member can have made since others last heard of it. Without this
   /// limit a false claim could use up all incarnations, and the member could not refute any more.
@@ -76,11 +76,16 @@ public record Claim(
   }
 
   /// Whether both claims show the subject in the same state, with the same fixed data, and agree on
-  /// whether its disk is full.
+  /// which work it should get.
   public boolean saysSameAs(Claim other) {
     return state == other.state
-        && metadata.isFull() == other.metadata.isFull()
+        && metadata.asksForSameWork(other.metadata)
         && (metadata == other.metadata || metadata.fixed().equals(other.metadata.fixed()));
+  }
+
+  /// Whether the subject is alive, but has just started and is not ready for clients yet.
+  public boolean isStarting() {
+    return state == MemberState.ALIVE && metadata.responsiveness().isStarting();
   }
 
   /// Whether the subject can have raised its incarnation from the other claim's to this one's.

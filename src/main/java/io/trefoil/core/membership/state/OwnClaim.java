@@ -73,20 +73,13 @@ public final class OwnClaim {
     claim = withState(state, claim.incarnation() + 1, absence);
   }
 
-  /// Changes metadata that is not evidence.
-  public void describe(long epoch, int diskUse) {
-    NodeMetadata old = claim.metadata();
-    if (old.epoch() != epoch || old.diskUse() != diskUse) {
-      describe(old.with(epoch, diskUse));
-    }
-  }
-
   /// This node has a map of the cluster with this id.
   public void joined(long clusterId) {
     describe(claim.metadata().in(clusterId));
   }
 
-  private void describe(NodeMetadata metadata) {
+  /// Changes metadata that is not evidence.
+  public void describe(NodeMetadata metadata) {
     claim =
         new Claim(
             claim.subject(),

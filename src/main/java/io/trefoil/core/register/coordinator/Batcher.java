@@ -129,7 +129,8 @@ public final class Batcher {
 
   private void chooseProposer(KeyBatch batch, RegisterTurn turn) {
     batch.proposers.add(
-        choice.next(trips.voters(batch.topic.partition()), batch.proposers, turn.now()));
+        choice.next(
+            batch.topic.key(), trips.voters(batch.topic.partition()), batch.proposers, turn.now()));
     batch.sendings = 0;
   }
 

@@ -2,6 +2,8 @@ package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.HiddenKeys;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.quorum.LiveVoters;
 import io.trefoil.core.ring.ReplicaSet;
@@ -9,11 +11,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Chooses the proposer for a batch: the first voter in ring order that is alive, has not been
-/// silent lately, and does not lag behind the others. All coordinators usually choose the same
-/// node, so that a key's proposers do not outbid each other. A bad choice only costs time, because
-/// Paxos is safe with any number of proposers.
+/// silent lately, and does not lag behind the others. Voters that ask to be spared come last. All
+/// coordinators usually choose the same node, so that a key's proposers do not outbid each other. A
+/// bad choice only costs time, because Paxos is safe with any number of proposers.
 final class ProposerChoice {
 
   /// The minimum timeout for a proposer, which may need several round trips to the voters.
@@ -46,15 +49,20 @@ final class ProposerChoice {
   /// of that its outcome is unknown.
   ///
   /// @param tried the proposers that have already had this batch
-  NodeId next(ReplicaSet voters, List<NodeId> tried, Now now) {
+  NodeId next(Key key, ReplicaSet voters, List<NodeId> tried, Now now) {
+    Optional<NodeId> spared = Optional.empty();
     if (live.areQuorum(voters)) {
       for (NodeId voter : voters.all()) {
         if (!tried.contains(voter) && isAnswering(voter, now) && !live.lags(voter, voters)) {
-          return voter;
+          // A starting node must practise being a proposer, too.
+          if (!live.asksToBeSpared(voter) || HiddenKeys.isOfWarmUp(key)) {
+            return voter;
+          }
+          spared = spared.or(() -> Optional.of(voter));
         }
       }
     }
-    return self;
+    return spared.orElse(self);
   }
 
   /// Whether a proposer is alive, and is not being skipped because it was silent.

@@ -269,11 +269,13 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   /// Usually it is enough to ask the nearest quorum. After a failure we ask all live voters. We do
-  /// the same if this node is not the first voter, since it then probably proposes because the
-  /// first voter is silent.
+  /// the same if this node is not the first choice, since it then probably proposes because the
+  /// first choice is silent.
   private RoundWork batchWork(Deadline deadline) {
-    NodeId firstVoter = context.trips().voters(partition).all().getFirst();
-    boolean isCalm = failuresInARow == 0 && firstVoter.equals(context.self());
+
+    boolean isCalm =
+        failuresInARow == 0
+            && context.trips().live().isFirstChoice(context.trips().voters(partition));
     List<Submission> ordered = new ArrayList<>(batches.values());
     ordered.sort(Submission.ORDER);
     return new RoundWork(

@@ -46,4 +46,9 @@ public interface ClusterDirectory {
   /// Whether a node has announced through the membership protocol that its disk is too full for new
   /// values.
   boolean isFull(NodeId node);
+
+  /// Whether a node has announced through the membership protocol that it is starting or far away.
+  default boolean asksToBeSpared(NodeId node) {
+    return false;
+  }
 }

@@ -23,9 +23,10 @@ public final class LiveVoters {
   private final Predicate<NodeId> isBehind;
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
+  private final Predicate<NodeId> asksToBeSpared;
 
   /// Sorts voters by how long they take to answer. This node needs no message, so it comes first
-  /// unless its own answers have been late.
+  /// unless its own answers have been late. Other voters that ask to be spared come last.
   private final Comparator<NodeId> nearestFirst;
 
   LiveVoters(
@@ -41,12 +42,16 @@ public final class LiveVoters {
     this.directory = directory;
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
     this.isFull = directory::isFull;
+    this.asksToBeSpared =
+        rules.contains(Rule.SPARE_ON_REQUEST) ? directory::asksToBeSpared : _ -> false;
     this.nearestFirst =
         Comparator.comparingLong(
             voter ->
                 voter.equals(self) && !answerTimes.isLate(self)
                     ? 0
-                    : answerTimes.timeoutNanos(voter));
+                    : asksToBeSpared.test(voter)
+                        ? Long.MAX_VALUE
+                        : answerTimes.timeoutNanos(voter));
   }
 
   /// Whether the live voters are a quorum.
@@ -79,6 +84,21 @@ public final class LiveVoters {
   /// Whether a node is alive.
   public boolean contains(NodeId node) {
     return directory.isReachable(node);
+  }
+
+  /// Whether a node says that it is starting or far away.
+  public boolean asksToBeSpared(NodeId node) {
+    return asksToBeSpared.test(node);
+  }
+
+  /// Whether this node is a voter, and all voters before it ask to be spared.
+  public boolean isFirstChoice(ReplicaSet voters) {
+    for (NodeId voter : voters.all()) {
+      if (voter.equals(self) || !asksToBeSpared(voter)) {
+        return voter.equals(self);
+      }
+    }
+    return false;
   }
 
   /// Whether every live voter has answered.

@@ -1,5 +1,6 @@
 package io.trefoil.core.register.replica;
 
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
@@ -67,9 +68,9 @@ public final class KeyCounter {
     total.add(keys, bytes);
   }
 
-  /// The size of a register in bytes; 0 if it has no value.
+  /// The size of a register in bytes; 0 if it has no value, or is not counted.
   private static int bytesOf(Key key, Register register) {
-    return register.record().flatMap(Record::value).isPresent()
+    return register.record().flatMap(Record::value).isPresent() && !HiddenKeys.isOfWarmUp(key)
         ? new StoredRegister(key, register).bytes()
         : 0;
   }

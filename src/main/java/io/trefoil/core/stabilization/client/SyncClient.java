@@ -81,6 +81,10 @@ public final class SyncClient {
   /// pages.
   private static final int FULL_PAGES = 8;
 
+  /// The same limit in bytes for catching up while there are clients. The pacer pauses only after
+  /// the work, so this bounds how long a client waits behind it.
+  private static final int BYTES_BESIDE_CLIENTS = 32 << 10;
+
   private final StabilizationSettings settings;
   private final ClusterDirectory directory;
   private final LocalReplicas local;
@@ -242,6 +246,7 @@ public final class SyncClient {
     }
     List<SyncSession> withPage = sessions.withPage();
     long pages = withPage.size();
+    long catchingUp = withPage.stream().filter(each -> each.kind != WorkKind.MISSING).count();
     long scans = withPage.stream().filter(SyncSession::isScanning).count();
     Set<WorkKind> paused = EnumSet.noneOf(WorkKind.class);
     Iterator<SyncSession> next = awaitingBudget.iterator();
@@ -254,9 +259,14 @@ public final class SyncClient {
         next.remove();
       } else if (paused.contains(kind) || !pacer.mayWork(kind, new PaceDue(kind), turn)) {
         paused.add(kind);
+      } else if (kind != WorkKind.MISSING
+          && pacer.hasClients(turn.now())
+          && catchingUp * usualPageBytes >= BYTES_BESIDE_CLIENTS) {
+        paused.add(kind);
       } else if (!session.isScanning() || scans < settings.policy().sessions()) {
         next.remove();
         pages++;
+        catchingUp += kind == WorkKind.MISSING ? 0 : 1;
         scans += session.isScanning() ? 1 : 0;
         session.hasPage = true;
         pacer.copied(settings.pageBytes(), turn.now());

@@ -43,6 +43,10 @@ public final class SyncTable {
   /// a second, and this set lets them skip all other partitions.
   private final BitSet unfinished = new BitSet();
 
+  /// The partitions whose checksums the previous run has saved, and that have not been complete
+  /// since.
+  private final BitSet restored = new BitSet();
+
   /// For each replica that was complete in an earlier epoch, the epoch in which this node had
   /// joined the replica set. If the node leaves and joins again, the entry no longer matches.
   private final Map<Integer, Long> completed = new LinkedHashMap<>();
@@ -129,9 +133,18 @@ public final class SyncTable {
 
   /// Takes over what the previous run saved for a replica. Call this before the first write.
   public void restore(SavedReplicas.Entry saved) {
+    restored.set(saved.partition());
     kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose());
     local.counted(saved.partition(), saved.keys(), saved.bytes());
     local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
+  }
+
+  /// How many restored replicas have not been complete in this run. Damaged ones do not count.
+  public int catchingUp() {
+    for (int p = restored.nextSetBit(0); p >= 0; p = restored.nextSetBit(p + 1)) {
+      restored.set(p, voted.get(p) && !replicas.get(p).isComplete() && !local.isDamaged(p));
+    }
+    return restored.cardinality();
   }
 
   /// Discards the checksums of a replica, so that its next comparison reads the disk.

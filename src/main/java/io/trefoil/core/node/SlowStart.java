@@ -1,0 +1,106 @@
+package io.trefoil.core.node;
+
+import io.trefoil.core.machine.Now;
+import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.membership.Swim;
+import io.trefoil.core.model.NodeId;
+import io.trefoil.core.stabilization.Stabilizer;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+
+/// Keeps a node that has restarted or joined from being ready until it can handle its share of the
+/// clients (docs/internals/protocols/overload.md, decision 0097). Meanwhile the node votes, and
+/// serves whoever reaches it, but the other nodes spare it.
+///
+/// The slow start ends when the host has found the node warm and the node has caught up, or when
+/// its time is over. It never begins again in the same run. Founders and a sole member have none,
+/// because no other node could take their clients.
+public final class SlowStart {
+  /// While most live members are starting, clients are waiting. The limit is divided by this then.
+  private static final int HASTE = 3;
+
+  /// By this time, membership knows the other nodes.
+  private static final Duration SETTLING = Duration.ofSeconds(5);
+
+  private final Duration limit;
+  private final Swim membership;
+  private final Stabilizer stabilizer;
+
+  private boolean isOver;
+  private boolean isWarm;
+  private boolean isUrgent;
+  private boolean isNeeded = true;
+  private int partitionsBehind;
+
+  /// When the node first held a lease, on the monotonic clock. Before that it can do nothing.
+  private OptionalLong sinceNanos = OptionalLong.empty();
+
+  /// @param limit zero for no slow start
+  /// @param hasReturned whether the node was a member of a cluster of several nodes before this run
+  SlowStart(Duration limit, boolean hasReturned, Swim membership, Stabilizer stabilizer) {
+    this.limit = limit;
+    this.membership = membership;
+    this.stabilizer = stabilizer;
+    this.isOver = limit.isZero();
+    publish(hasReturned && !isOver);
+  }
+
+  /// Whether the node holds back now.
+  public boolean isUnderWay() {
+    return membership.self().metadata().responsiveness().isStarting();
+  }
+
+  /// Whether the host has found that the node answers promptly.
+  public boolean isWarm() {
+    return isWarm;
+  }
+
+  /// How many replicas must still catch up before the slow start can end.
+  public int partitionsBehind() {
+    return partitionsBehind;
+  }
+
+  /// Whether the node is catching up while no client depends on its votes.
+  boolean isCatchingUpAside() {
+    return isUnderWay() && !isNeeded && partitionsBehind > 0;
+  }
+
+  void warmedUp() {
+    isWarm = true;
+  }
+
+  /// Begins or ends the slow start. Call this a few times a second, and with each new map.
+  void update(ClusterMap map, boolean hasLease, Now now) {
+    NodeId self = membership.self().subject();
+    if (isOver || map.member(self).isEmpty()) {
+      return;
+    }
+    if (hasLease && sinceNanos.isEmpty()) {
+      sinceNanos = OptionalLong.of(now.nanos());
+    }
+    List<NodeId> members =
+        map.members().stream().filter(each -> !each.status().isGone()).map(MapMember::id).toList();
+    List<NodeId> live = members.stream().filter(membership::isReachable).toList();
+    long ready = live.stream().filter(id -> !membership.responsivenessOf(id).isStarting()).count();
+    long waited = now.nanos() - sinceNanos.orElse(now.nanos());
+    // The last of several nodes that start together must not fall back to the full limit.
+    isUrgent = 2 * ready < live.size() || isUrgent && waited > SETTLING.toNanos();
+    boolean isJoining = map.member(self).orElseThrow().isJoining();
+    isNeeded = members.size() - ready > (Math.min(map.replication(), members.size()) - 1) / 2;
+    partitionsBehind = isUrgent || isJoining ? 0 : stabilizer.catchingUp();
+    isOver =
+        !(isUnderWay() || isJoining)
+            || hasLease
+                && isWarm
+                && partitionsBehind == 0
+                && (live.size() > 1 || members.size() == 1)
+            || waited >= limit.toNanos() / (isUrgent ? HASTE : 1);
+    publish(!isOver);
+  }
+
+  private void publish(boolean isStarting) {
+    membership.describe(membership.self().metadata().responsiveness().starting(isStarting));
+  }
+}

@@ -1,0 +1,46 @@
+package io.trefoil.cli.serve;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PromptnessTest {
+  private final Promptness promptness = new Promptness();
+
+  @Test
+  void aNodeThatAnswersNothingIsNotWarm() {
+    assertFalse(promptness.endRound(0));
+  }
+
+  @Test
+  void distanceDoesNotCount() {
+    answer("read", 50, 60);
+    answer("transaction", 50, 300);
+    assertTrue(promptness.endRound(0));
+  }
+
+  @Test
+  void lateAnswersKeepANodeColdUntilTheyAreForgotten() {
+    answer("read", 50, 1);
+    answer("read", 30, 300);
+    assertFalse(promptness.endRound(0));
+    answer("read", 200, 1);
+    assertTrue(promptness.endRound(0));
+  }
+
+  @Test
+  void aShortRestOfBusyCompilersDoesNotCount() {
+    answer("read", 100, 1);
+    assertFalse(promptness.endRound(900));
+    answer("read", 100, 1);
+    assertFalse(promptness.endRound(0));
+    answer("read", 100, 1);
+    assertTrue(promptness.endRound(0));
+  }
+
+  private void answer(String kind, int times, long millis) {
+    IntStream.range(0, times).forEach(_ -> promptness.answered(kind, millis * 1_000_000));
+  }
+}
