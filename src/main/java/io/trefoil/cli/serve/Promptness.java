@@ -15,7 +15,13 @@ final class Promptness {
   private static final long SLACK_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final int REQUESTS_PER_LATE = 10;
-  private static final double MAX_COMPILER_MILLIS_PER_REQUEST = 1.5;
+
+  /// The compilers may work for one millisecond per request, and for one more after each so many
+  /// rounds. On a slow machine they take longer for the same progress.
+  private static final double ROUNDS_PER_MILLI = 20;
+
+  @GuardedBy("this")
+  private int rounds;
 
   @GuardedBy("this")
   private final Map<Object, Long> quickestNanos = new HashMap<>();
@@ -40,10 +46,11 @@ final class Promptness {
   ///
   /// @param compiledMillis how long the compilers have worked in this round
   synchronized boolean endRound(long compiledMillis) {
+    rounds++;
     compilerMillis += compiledMillis;
     boolean isWarm =
         requests >= REQUESTS_PER_LATE * (late + 1)
-            && compilerMillis <= MAX_COMPILER_MILLIS_PER_REQUEST * requests;
+            && compilerMillis <= (1 + rounds / ROUNDS_PER_MILLI) * requests;
     requests /= 2;
     late /= 2;
     compilerMillis /= 2;

@@ -11,6 +11,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Outcome;
@@ -215,7 +216,9 @@ public final class World {
   public void start(Host host) {
     if (host.status == Status.DOWN) {
       launch(host);
-      tell(host, new Notice.WarmedUp());
+      if (host.machine instanceof Node) {
+        tell(host, new Notice.WarmedUp());
+      }
     }
   }
 

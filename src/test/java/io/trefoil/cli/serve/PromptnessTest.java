@@ -33,7 +33,7 @@ class PromptnessTest {
   @Test
   void aShortRestOfBusyCompilersDoesNotCount() {
     answer("read", 100, 1);
-    assertFalse(promptness.endRound(900));
+    assertFalse(promptness.endRound(600));
     answer("read", 100, 1);
     assertFalse(promptness.endRound(0));
     answer("read", 100, 1);

@@ -289,7 +289,8 @@ class JoinTest {
   private void assertReadyWithItsLeaseAfterARestart(int host) {
     restart(host);
     cluster.await(SOON, "it has a lease", () -> cluster.node(host).mayVote());
-    assertTrue(cluster.node(host).isReady());
+    assertTrue(cluster.node(host).isInService());
+    cluster.await(Duration.ofSeconds(1), "its slow start ends", cluster.node(host)::isReady);
   }
 
   private void awaitHalf(int host) {
