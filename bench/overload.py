@@ -25,10 +25,7 @@ SEND_BUFFER = 128 << 10  # Otherwise 1,000 unread uploads fill the kernel's memo
 def overload(options):
     """Many clients at three nodes with little CPU time. Needs root."""
     with ExitStack() as stack:
-        try:
-            quotas = Quotas(stack)
-        except OSError as error:
-            print(f"overload is skipped: its CPU quotas need root and the cgroup controller 'cpu' ({error})")
+        if not (quotas := Quotas.if_possible(stack, "overload")):
             return
         for name, build in options.builds:
             with Trefoil(name, options.port, build, resp=True) as cluster:
@@ -148,6 +145,14 @@ class Quotas:
             group.mkdir()
             stack.callback(group.rmdir)
             (group / self.file).stat()
+
+    @classmethod
+    def if_possible(cls, stack, part):
+        """Says that the part is skipped, and returns None, if there can be no quotas."""
+        try:
+            return cls(stack)
+        except OSError as error:
+            print(f"{part} is skipped: its CPU quotas need root and the cgroup controller 'cpu' ({error})")
 
     def limit(self, n, pid, cores):
         (self.groups[n] / "cgroup.procs").write_text(str(pid))

@@ -18,6 +18,7 @@ OTHERS = ("etcd", "Valkey")
 LINES = (
     {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
      "whole_rate": "{:,.1f} whole batches/s"},
+    {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow"},
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
     {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",
      "quota_share": "{:.0%} of the quota"},
@@ -51,6 +52,8 @@ def markdown(heads, lines):
 def overview(rows):
     """One figure for each row and store: the first of LINES that was measured."""
     def cell(figures):
+        if "slow_share" in figures:
+            return "{seconds:.0f} s; {failed:,} failed, {slow_share:.1%} slow".format(**figures)
         return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
 
     stores = builds(rows.values()) + [other for other in OTHERS if any(other in row for row in rows.values())]
@@ -65,7 +68,7 @@ def details(rows):
         return "" if value is None else f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
 
     trials = [(label, store, figures) for label, row in rows.items() for store, figures in row.items()]
-    names = list(dict.fromkeys(name for *_, figures in trials for name in figures))
+    names = list(dict.fromkeys(name for *_, figures in trials for name in figures if name != "timeline"))
     return markdown(["", "store", *(name.replace("_us", " µs").replace("_mib", " MiB").replace("_", " ") for name in names)],
                     [[label, store, *(cell(figures.get(name)) for name in names)] for label, store, figures in trials])
 
@@ -83,7 +86,12 @@ def section(title, part):
 
 def charts(title, rows):
     """Draws the charts of a part, and yields the lines that show them."""
-    if compared := {label: row for label, row in rows.items() if "etcd" in row}:
+    if title == "availability":
+        with chart(title, height=2.2 * len(rows), panels=len(rows)) as panels:
+            for (label, row), axes in zip(rows.items(), panels):
+                draw_timeline(label, row, axes)
+        yield f"![The slowest request of each second during restarts; the table has the figures](benchmarks-{title}.svg)"
+    elif compared := {label: row for label, row in rows.items() if "etcd" in row}:
         with chart(title, height=1.2 + 0.35 * len(compared)) as axes:
             draw_ratios(compared, axes)
         yield f"![Throughput as a multiple of etcd's; the table has the figures](benchmarks-{title}.svg)"
@@ -94,18 +102,27 @@ def charts(title, rows):
 
 
 @contextmanager
-def chart(title, height):
+def chart(title, height, panels=1):
     """The axes of a chart, which is saved afterwards. The height is in inches."""
     try:
         from matplotlib import pyplot
     except ImportError:
         raise SystemExit("the charts need matplotlib (Debian: python3-matplotlib)")
     pyplot.rcParams.update({"svg.fonttype": "none", "svg.hashsalt": "trefoil"})  # The same results give the same file.
-    figure, axes = pyplot.subplots(figsize=(8, height), layout="constrained")
+    figure, axes = pyplot.subplots(panels, figsize=(8, height), layout="constrained")
     yield axes
-    axes.spines[["top", "right"]].set_visible(False)
-    axes.legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=4, frameon=False)
+    for panel in figure.axes:
+        panel.spines[["top", "right"]].set_visible(False)
+    figure.axes[0].legend(loc="lower left", bbox_to_anchor=(0, 1), ncol=4, frameon=False)
     figure.savefig(PAGE.with_name(f"benchmarks-{title}.svg"), metadata={"Date": None})
+
+
+def draw_timeline(label, row, axes):
+    """A line has a gap while no node is ready."""
+    for name, figures in row.items():
+        axes.plot(list(map(float, figures["timeline"].split())), linewidth=1, label=name)
+    axes.set(xlim=0, yscale="log", ylim=(1, 12_000), xlabel=f"seconds since the beginning: {label}", ylabel="slowest request (ms)")
+    axes.yaxis.set_major_formatter("{x:,.0f}")
 
 
 def draw_load(rows, axes):

@@ -12,6 +12,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from availability import availability
 from clusters import program
 from load import compile_client
 from overload import CASES, overload
@@ -22,9 +23,10 @@ from sizing import sizing
 from speed import CELLS, growth, speed
 from workloads import ycsb
 
-PARTS = {part.__name__: part for part in (speed, ycsb, sizing, redis, growth, heal, restart, overload)}
+PARTS = {part.__name__: part for part in (speed, ycsb, sizing, redis, growth, heal, restart, availability, overload)}
 PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
-                 "sizing": {"keys": 10_000_000}, "ycsb": {"rounds": 3, "seconds": 20}}
+                 "sizing": {"keys": 10_000_000}, "ycsb": {"rounds": 3, "seconds": 20},
+                 "availability": {"keys": 50_000, "quotas": [0.5], "warm_up": 30}}
 
 
 def build(text):
@@ -66,7 +68,9 @@ def parse():
     add("--no-etcd", action="store_true", help="speed, ycsb: ratios are to the first build")
     add("--connections", type=positive, default=10_000, help="redis: the number of idle connections")
     add("--cases", nargs="+", choices=CASES, default=CASES, metavar="CASE", help="overload: only these cases")
-    add("--quotas", nargs="+", type=cores, default=[0.25, 0.1], metavar="CORES", help="overload: of each node")
+    add("--quotas", nargs="+", type=cores, default=[0.25, 0.1], metavar="CORES",
+        help="overload: of each node; availability: only the first, 0.5")
+    add("--rate", type=positive, default=400, help="availability: requests per second")
     add("--clients", nargs="+", type=positive, default=[64, 512, 1000], help="overload: ratios are to the first")
     add("--lead-in", type=positive, default=3, help="overload: seconds before a trial, in which only failures count")
     add("--large-kib", type=positive, default=256, help="overload: the size of a large value, up to 1024")
@@ -90,12 +94,14 @@ def conditions(options):
     trials = f"{options.rounds} trials of {options.seconds} s"
     if options.part == "overload":
         trials = f"one trial of {options.seconds} s after a lead-in of {options.lead_in} s"
+    if options.part == "availability":
+        trials = f"one run with {options.rate} requests a second and {options.quotas[0]:g} cores for each node"
     if options.part == "sizing":
         trials = f"one run, with {options.rounds * options.seconds} s for each kind of request"
     facts = [f"{options.keys:,} keys", trials,
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
     etcd = None if options.no_etcd else "etcd"
-    if other := {"speed": etcd, "ycsb": etcd, "redis": "valkey-server"}.get(options.part):
+    if other := {"speed": etcd, "ycsb": etcd, "availability": etcd, "redis": "valkey-server"}.get(options.part):
         name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()
         facts.insert(0, f"{name} {version.removeprefix('v=')}")
     return ", ".join(facts + [f"{name} with `{shlex.join(more)}`" for name, (_, *more) in options.builds if more])
