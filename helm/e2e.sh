@@ -2,6 +2,7 @@
 # Installs the chart into the cluster that kubectl points at and shows that nothing is lost while a pod is
 # deleted, all pods are rolled, and the release is scaled from three to five and back to three, once by a
 # rollback and once by an upgrade. The pods have TLS; their certificate is renewed, and a backup is made.
+# While the pods are rolled, a client that never retries uses the service, and none of its requests may fail.
 set -euo pipefail
 
 usage() {
@@ -17,11 +18,12 @@ processors, lower resources.requests.cpu in a file for --values.
   --context NAME          another context than the current one
   --values FILE           more values for the chart
   --records N             how many records are loaded; default 2000
+  --load SECONDS          how long the client runs; the pods must be rolled by then; default 300
   --timeout DURATION      for each step, such as 10m; default 10m
   --keep                  leave everything there afterwards
   --help
 
-Exit code 0: nothing was lost. 1: something was, a step failed, or the cluster was not stable when the
+Exit code 0: nothing was lost. 1: something was, a step or request failed, or the cluster was not stable when the
 rollout of a scale-up completed. 2: it cannot be run like this.
 END
 }
@@ -32,12 +34,12 @@ refuse() {
   exit 2
 }
 
-image='' namespace=trefoil-e2e context='' values='' records=2000 timeout=10m keep=false
+image='' namespace=trefoil-e2e context='' values='' records=2000 load=300 timeout=10m keep=false
 while [ $# -gt 0 ]; do
   case $1 in
     --help) usage; exit 0 ;;
     --keep) keep=true; shift; continue ;;
-    --image | --namespace | --context | --values | --records | --timeout)
+    --image | --namespace | --context | --values | --records | --load | --timeout)
       [ $# -ge 2 ] || refuse "$1 wants a value"
       printf -v "${1#--}" '%s' "$2"
       shift 2 ;;
@@ -49,6 +51,7 @@ done
 [[ $image =~ ^.+:[A-Za-z0-9_.-]+$ ]] || refuse "'$image' is no REPOSITORY:TAG"
 [[ $namespace =~ ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$ ]] || refuse "'$namespace' is no name of a namespace"
 [[ $records =~ ^[1-9][0-9]{0,6}$ ]] || refuse "--records is '$records'; it is a number from 1 to 9999999"
+[[ $load =~ ^[1-9][0-9]{0,4}$ ]] || refuse "--load is '$load'; it is a number of seconds from 1 to 99999"
 [[ $timeout =~ ^[1-9][0-9]*[smh]$ ]] || refuse "--timeout is '$timeout'; it is a time such as 10m"
 [ -z "$values" ] || [ -r "$values" ] || refuse "--values names '$values', which cannot be read"
 for program in kubectl helm openssl; do
@@ -116,7 +119,7 @@ certify() {
     [ -f ca.crt ] || openssl req -x509 "${key[@]}" -keyout ca.key -out ca.crt -subj /CN=e2e-authority -days 2
     openssl req "${key[@]}" -keyout tls.key -out tls.csr -subj "/CN=e2e-$1"
     openssl x509 -req -in tls.csr -CA ca.crt -CAkey ca.key -set_serial "$1" -days 1 -out tls.crt \
-      -extfile <(echo "subjectAltName=DNS:*.$set_name-peers.$namespace.svc.cluster.local")
+      -extfile <(echo "subjectAltName=DNS:*.$set_name-peers.$namespace.svc.cluster.local,DNS:$set_name")
   ) 2>"$scratch/openssl.log"
   k create secret generic e2e-tls --from-file="$scratch"/{ca.crt,tls.crt,tls.key} --dry-run=client -o yaml |
     k apply -f - >/dev/null
@@ -149,6 +152,26 @@ five() {
   trefoil "$set_name-0" await-stable --wait 0 ||
     { echo "e2e: the rollout is complete, but the cluster is not stable" >&2; exit 1; }
   check
+}
+
+# Starts a job that sends 100 requests a second to the service. It has the token and the authority of a backup.
+start_client() {
+  local bench="trefoil bench -e https://$set_name:8080 --rate 100 --warm-up 15 --seconds $load"
+  k create job e2e-client --from="cronjob/$set_name-backup" --dry-run=client -o json |
+    k patch --local -f - -o json -p '{"metadata": {"ownerReferences": null}, "spec": {"backoffLimit": 0, "template":
+      {"spec": {"containers": [{"name": "backup", "command": ["sh", "-c", "'"$bench"'"]}]}}}}' |
+    k create -f - >/dev/null
+  k wait --for='jsonpath={.status.ready}=1' job/e2e-client --timeout="$timeout"
+  sleep 25 # until the client has started and warmed up
+}
+
+# The client is still running, and ends without a failed request.
+check_client() {
+  [ "$(k get job e2e-client -o 'jsonpath={.status.ready}')" = 1 ] ||
+    { echo "e2e: the client has ended before the rollout; raise --load" >&2; exit 1; }
+  k wait --for=condition=complete job/e2e-client --timeout="$((load + 60))s"
+  k logs job/e2e-client | tee "$scratch/client.log"
+  grep -q ', 0 failed$' "$scratch/client.log" || { echo "e2e: requests failed while the pods were rolled" >&2; exit 1; }
 }
 
 # The two last pods are gone.
@@ -198,9 +221,12 @@ sleep 2 # until the controller has counted
 settle
 check
 
-step "rolls all pods"
+step "rolls all pods under load"
+start_client
 upgrade --set replicas=3 --set-string "podAnnotations.e2e=$(date +%s)"
 settle
+step "waits for the client"
+check_client
 check
 annotation=$(k get statefulset "$set_name" -o 'jsonpath={.spec.template.metadata.annotations.e2e}')
 
