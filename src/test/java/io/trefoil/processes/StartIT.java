@@ -11,6 +11,9 @@ import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.io.Writer;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.awaitility.Awaitility;
@@ -91,6 +94,26 @@ class StartIT {
       assertTrue(Files.exists(folder.resolve("data/store/CURRENT")));
       assertEquals("", Files.readString(folder.resolve("err")));
       assertNoStackTrace();
+    }
+  }
+
+  @Test
+  void idleConnectionsAreClosedWhileTheNodeStillServes() throws IOException {
+    Files.delete(format);
+    try (SingleNode node = new SingleNode(folder, "-Dtrefoil.shutdown-delay=20s")) {
+      node.awaitReady();
+      URI key = URI.create("http://" + node.endpoint() + "/v1/kv/k");
+      assertEquals(404, RestAssured.get(key).statusCode());
+      try (var idle = new Socket(key.getHost(), key.getPort())) {
+        idle.getOutputStream()
+            .write(
+                "GET /v1/kv/k HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                    .getBytes(StandardCharsets.US_ASCII));
+        assertEquals('H', idle.getInputStream().read());
+        node.process().destroy();
+        idle.getInputStream().readAllBytes();
+      }
+      assertEquals(404, RestAssured.get(key).statusCode());
     }
   }
 

@@ -38,6 +38,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   private long sinceNanos;
 
   private boolean hasRead;
+  private boolean hasHadRequest;
 
   /// The scheduled check; null if there is none. It is not cancelled when a head is complete, so a
   /// busy connection does not set a timer for each request.
@@ -60,6 +61,22 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
     if (timer != null) {
       timer.isBody = true;
       timer.isHead = false;
+      if (!timer.hasHadRequest) {
+        timer.hasHadRequest = true;
+        IdleConnections.add(channel);
+      }
+    }
+  }
+
+  /// Closes an HTTP/1 connection that is between two requests, after its last answer has been sent.
+  static void closeIfIdle(Channel channel) {
+    HeadTimer timer = channel.pipeline().get(HeadTimer.class);
+    if (timer != null
+        && !timer.isHead
+        && !timer.isBody
+        && channel.pipeline().get(HttpRequestDecoder.class) != null
+        && !RequestsAhead.isAnswering(channel)) {
+      channel.close();
     }
   }
 
