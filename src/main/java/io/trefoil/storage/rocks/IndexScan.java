@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 
 /// Reads the registers to which the rows of an index lead, in the order of the rows. It reads a few
@@ -29,12 +30,15 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
     boolean isLeftOut(int partition);
 
     /// Reads the registers at these places. One that is gone is left out.
-    List<StoredRegister> read(List<Place> places);
+    ///
+    /// @return one part for each place. Large values are read only when their part is asked for
+    List<Supplier<Optional<StoredRegister>>> read(List<Place> places);
   }
 
   private final RowCursor rows;
   private final Source source;
   private final Queue<StoredRegister> ready = new ArrayDeque<>();
+  private final Queue<Supplier<Optional<StoredRegister>>> parts = new ArrayDeque<>();
   private Optional<KeyScope.WithPrefix> skipping = Optional.empty();
 
   IndexScan(RowCursor rows, Source source) {
@@ -52,8 +56,10 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
 
   @Override
   public boolean hasNext() {
-    while (ready.isEmpty() && rows.hasRow()) {
-      for (StoredRegister stored : source.read(nextPlaces())) {
+    while (ready.isEmpty() && (!parts.isEmpty() || rows.hasRow())) {
+      if (parts.isEmpty()) {
+        parts.addAll(source.read(nextPlaces()));
+      } else if (parts.remove().get().orElse(null) instanceof StoredRegister stored) {
         ready.add(stored);
         skipping
             .flatMap(scope -> scope.skipAfter(stored))

@@ -10,6 +10,7 @@ import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.StoreCodecs;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
@@ -28,6 +31,9 @@ final class RegisterReader implements IndexScan.Source {
 
   /// How many probes are left out after one has failed.
   private static final int SKIPPED_PROBES = 8;
+
+  /// A read of several registers leaves out the rest when it has so many bytes.
+  private static final int BYTES_AT_ONCE = 256 << 10;
 
   private final RocksDatabase database;
   private final StoreCodecs codecs;
@@ -222,40 +228,42 @@ final class RegisterReader implements IndexScan.Source {
   }
 
   @Override
-  public List<StoredRegister> read(List<IndexScan.Place> places) {
+  public List<Supplier<Optional<StoredRegister>>> read(List<IndexScan.Place> places) {
     List<byte[]> rows =
         places.stream().map(place -> RegisterKey.of(place.partition(), place.key())).toList();
-    List<StoredRegister> registers = new ArrayList<>(places.size());
-    try {
-      List<byte[]> stored = database.db().multiGetAsList(rows);
-      for (int i = 0; i < places.size(); i++) {
-        if (stored.get(i) == null) {
-          // The binding returns null for a row with any error, too. Only a single read tells which.
-          registers.addAll(readEach(List.of(places.get(i))));
-        } else {
-          registers.add(new StoredRegister(places.get(i).key(), decode(stored.get(i))));
-        }
-      }
-      return registers;
+    List<byte[]> stored;
+    try (var options = new ReadOptions().setValueSizeSoftLimit(BYTES_AT_ONCE)) {
+      stored = database.db().multiGetAsList(options, rows);
     } catch (RocksDBException | IllegalArgumentException _) {
-      return readEach(places);
+      stored = Collections.nCopies(rows.size(), null);
+    }
+    List<Supplier<Optional<StoredRegister>>> parts = new ArrayList<>(places.size());
+    for (byte[] row : stored) {
+      IndexScan.Place place = places.get(parts.size());
+      parts.add(() -> decodeOrRead(place, row));
+    }
+    return parts;
+  }
+
+  /// The binding returns null for a row that is absent, was left out, or has any error. Only a
+  /// single read tells which.
+  private Optional<StoredRegister> decodeOrRead(IndexScan.Place place, byte[] row) {
+    try {
+      return row == null
+          ? readAlone(place)
+          : Optional.of(new StoredRegister(place.key(), decode(row)));
+    } catch (IllegalArgumentException _) {
+      return readAlone(place);
     }
   }
 
-  /// Finds out which register cannot be read.
-  private List<StoredRegister> readEach(List<IndexScan.Place> places) {
-    List<StoredRegister> registers = new ArrayList<>(places.size());
-    for (IndexScan.Place place : places) {
-      try {
-        Register register = load(place.partition(), place.key());
-        if (register.record().isPresent()) {
-          registers.add(new StoredRegister(place.key(), register));
-        }
-      } catch (IOException failure) {
-        throw new DamagedPlaceException(failure);
-      }
+  private Optional<StoredRegister> readAlone(IndexScan.Place place) {
+    try {
+      Register register = load(place.partition(), place.key());
+      return register.record().map(_ -> new StoredRegister(place.key(), register));
+    } catch (IOException failure) {
+      throw new DamagedPlaceException(failure);
     }
-    return registers;
   }
 
   /// Decodes a register; null stands for none.
