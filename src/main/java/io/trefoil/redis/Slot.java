@@ -26,6 +26,7 @@ public final class Slot {
   private Optional<Structure> decoded = Optional.empty();
   private long expiresAtMillis;
   private boolean wasWritten;
+  private boolean wasDecoded;
 
   /// @param record empty if the key has no value
   Slot(Keyspace keys, Optional<Record> record) {
@@ -49,6 +50,16 @@ public final class Slot {
   /// @throws CommandException if the budget is exceeded; the slot must be discarded then
   public void charge(long work) {
     keys.budget().charge(work);
+  }
+
+  /// Counts the elements of this key's collection against the program's memory, once.
+  ///
+  /// @throws CommandException if there is no room
+  public void countElements(int elements) {
+    if (!wasDecoded) {
+      keys.budget().decode(elements);
+      wasDecoded = true;
+    }
   }
 
   /// Whether the key has a value.

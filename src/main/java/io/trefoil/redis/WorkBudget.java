@@ -33,8 +33,12 @@ public final class WorkBudget {
   /// the values that a script copies to Java's heap, so a higher limit needs a larger heap.
   private static final long MAX_SCRIPT_STEPS = 1_000_000;
 
+  /// A decoded element takes about 120 bytes, far more than a stored one.
+  private static final int MAX_ELEMENTS = 150_000;
+
   private final long limit;
   private long used;
+  private long decodedElements;
 
   /// A budget of `limit` estimated nanoseconds, or of [#MAX_WORK] if that is less.
   public WorkBudget(long limit) {
@@ -82,5 +86,16 @@ public final class WorkBudget {
                 .formatted(MAX_SCRIPT_STEPS, Sandbox.MAX_PROCESSOR_TIME.toMillis()));
       }
     };
+  }
+
+  /// Counts the elements of a collection that is being decoded. The first collection may have any
+  /// number.
+  ///
+  /// @throws CommandException if several collections have too many together
+  void decode(int elements) {
+    if (decodedElements > 0 && decodedElements + elements > MAX_ELEMENTS) {
+      charge(left() + 1); // The whole program fails then, not only this command.
+    }
+    decodedElements += elements;
   }
 }

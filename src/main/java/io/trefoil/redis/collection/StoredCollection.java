@@ -38,6 +38,7 @@ public abstract sealed class StoredCollection implements Structure
 
   private void decode(byte[] json) {
     List<Bytes> elements = CollectionJson.read(type, json);
+    slot.countElements(elements.size());
     visit(elements.size());
     if (!load(elements)) {
       throw CollectionJson.malformed(type, "it repeats a field or member");

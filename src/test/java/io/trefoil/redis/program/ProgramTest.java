@@ -2,6 +2,7 @@ package io.trefoil.redis.program;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Ballot;
@@ -15,8 +16,12 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Update;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.KeyType;
 import io.trefoil.redis.WorkBudget;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +63,25 @@ class ProgramTest {
       """)
   void commandsReplyInOrder(String commands, String replies) {
     assertEquals(replies, run(commands));
+  }
+
+  @Test
+  void largeCollectionsAreNotDecodedTogether() {
+    String members =
+        IntStream.range(0, 80_000)
+            .mapToObj(i -> "\"" + i + "\"")
+            .collect(Collectors.joining(",", "[", "]"));
+    var set =
+        Optional.of(
+            Record.of(VERSION, new Value(Bytes.of(members).array(), KeyType.SET.contentType())));
+    List<Bytes> first = List.of(Bytes.of("SCARD"), Bytes.of("a"));
+    List<Bytes> second = List.of(Bytes.of("SCARD"), Bytes.of("b"));
+    assertInstanceOf(
+        ProgramAnswer.Replies.class,
+        Program.of(List.of(first, first)).run(_ -> set, now, WorkBudget.MAX_WORK).answer());
+    assertEquals(
+        Program.TOO_LARGE,
+        Program.of(List.of(first, second)).run(_ -> set, now, WorkBudget.MAX_WORK).answer());
   }
 
   @Test
