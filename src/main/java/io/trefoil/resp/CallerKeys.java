@@ -9,7 +9,6 @@ import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.service.Caller;
-import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
 
@@ -19,7 +18,7 @@ record CallerKeys(Caller caller) implements KeyAccess {
   @Override
   public Key locate(KeyName name, boolean toWrite) {
     try {
-      Key key = StoredKeys.of(name.database(), name.name().array());
+      Key key = caller.stored(name.database(), name.name().array());
       caller.require(Need.of(toWrite ? Role.WRITER : Role.READER, key.text()));
       return key;
     } catch (ProblemException refused) {

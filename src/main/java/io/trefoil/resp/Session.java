@@ -23,7 +23,6 @@ import io.trefoil.service.Caller;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.KeyService;
-import io.trefoil.service.StoredKeys;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -235,7 +234,7 @@ public final class Session {
   ///
   /// @throws ProblemException if it is too long
   public Key stored(Bytes key) {
-    return StoredKeys.of(database, key.array());
+    return caller().stored(database, key.array());
   }
 
   /// Checks the rights for a command before it joins others, so that it fails alone. If it has

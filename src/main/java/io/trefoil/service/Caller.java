@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
@@ -90,6 +91,14 @@ public final class Caller {
   /// Whether the caller is the warm-up of this node.
   boolean isWarmUp() {
     return realm == Realm.WARM_UP;
+  }
+
+  /// Where a key that this caller names in a Redis command is stored, as in [StoredKeys#of]. The
+  /// names of the warm-up are not escaped, or they would no longer be hidden.
+  public Key stored(int database, byte[] name) {
+    return isWarmUp()
+        ? new Key(new String(name, StandardCharsets.UTF_8))
+        : StoredKeys.of(database, name);
   }
 
   /// What it may do.
