@@ -15,12 +15,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** Builds a {@link Trefoil} client. Only the endpoints are required. Not thread-safe. */
 public final class TrefoilBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private final List<String> headers = new ArrayList<>();
+  private Supplier<List<String>> changingHeaders = List::of;
   private Optional<String> token = Optional.empty();
   private Optional<Path> tokenFile = Optional.empty();
   private Optional<SSLContext> tls = Optional.empty();
@@ -117,6 +120,16 @@ public final class TrefoilBuilder {
   }
 
   /**
+   * Adds headers that may change, as names and values that alternate. The source is asked again
+   * once a second while requests are sent, and when a node rejects the credentials. If it throws an
+   * {@link IllegalArgumentException} then, the last headers stay.
+   */
+  public TrefoilBuilder headers(Supplier<List<String>> source) {
+    changingHeaders = source;
+    return this;
+  }
+
+  /**
    * Sets the timeout of one call, which includes connecting, all retries, and reading the whole
    * answer. The default is 30 s.
    *
@@ -171,7 +184,13 @@ public final class TrefoilBuilder {
     if (endpoints.isEmpty()) {
       throw new IllegalArgumentException("the list of endpoints is empty");
     }
-    Credentials credentials = new Credentials(headers, token, tokenFile);
+    List<String> fixed = List.copyOf(headers);
+    Supplier<List<String>> changing = changingHeaders;
+    Credentials credentials =
+        new Credentials(
+            () -> Stream.concat(fixed.stream(), changing.get().stream()).toList(),
+            token,
+            tokenFile);
     return new Trefoil(
         new Transport(
             endpoints.stream()

@@ -48,6 +48,16 @@ class TrefoilTest extends StandIns {
   }
 
   @Test
+  void changedHeadersAreAskedForAgain() {
+    StandIn node = node(Reply.problem(401, "unauthenticated", "none"), Reply.done(""));
+    open(builder(node)
+            .headers(
+                () -> List.of("Authorization", node.seen.isEmpty() ? "Bearer old" : "Bearer new")))
+        .put("k", "v");
+    assertEquals(List.of("Bearer old", "Bearer new"), node.headers("Authorization"));
+  }
+
+  @Test
   void noMessageShowsASecret(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("token"), "se cret");
     List<UnaryOperator<TrefoilBuilder>> mistakes =

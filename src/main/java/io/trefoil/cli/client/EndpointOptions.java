@@ -17,6 +17,7 @@ import io.trefoil.client.http.HttpCall;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.ProgramName;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -214,9 +215,9 @@ public final class EndpointOptions {
   public TrefoilBuilder builder() {
     TrefoilBuilder builder = Trefoil.builder().timeout(timeout()).endpoints(endpoints());
     List<String> headers = ofHeaderFile();
-    for (int i = 0; i < headers.size(); i += 2) {
-      builder.header(headers.get(i), headers.get(i + 1));
-    }
+    Optional<Path> renewable = file(headerFile, "header-file").filter(Files::isRegularFile);
+    builder.headers(
+        () -> renewable.map(HeaderFile::read).filter(read -> !read.isEmpty()).orElse(headers));
     file(tokenFile, "token-file").ifPresent(file -> checked(() -> builder.tokenFile(file)));
     tls().map(ClientTls::context).ifPresent(builder::sslContext);
     return builder;

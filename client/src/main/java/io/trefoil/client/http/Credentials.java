@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -23,7 +25,8 @@ public final class Credentials {
 
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final List<String> headers;
+  private final Supplier<List<String>> source;
+  private volatile List<String> headers;
   private final Optional<Path> file;
   private volatile Optional<String> token;
   private volatile long readAt = System.nanoTime();
@@ -39,6 +42,13 @@ public final class Credentials {
    *     token has characters that RFC 6750 does not allow
    */
   public Credentials(List<String> headers, Optional<String> token, Optional<Path> file) {
+    this(() -> headers, token, file);
+  }
+
+  /** The same with headers that are asked for again whenever the token's file would be read. */
+  public Credentials(Supplier<List<String>> source, Optional<String> token, Optional<Path> file) {
+    this.source = source;
+    this.headers = List.copyOf(source.get());
     for (int i = 0; i < headers.size(); i += 2) {
       if (!canBeSet(headers.get(i)) || !HttpCall.isPrintable(headers.get(i + 1))) {
         throw new IllegalArgumentException(
@@ -48,7 +58,7 @@ public final class Credentials {
     if (token.isPresent() && !TOKEN.matcher(token.get()).matches()) {
       throw new IllegalArgumentException("the token is empty, or has characters that no token has");
     }
-    this.headers = List.copyOf(headers);
+
     this.token = token;
     // A pipe can be read only once.
     this.file = file.filter(Files::isRegularFile);
@@ -110,17 +120,26 @@ public final class Credentials {
     if (System.nanoTime() - readAt > FRESH_NANOS) {
       readAgain();
     }
-    for (int i = 0; i < headers.size(); i += 2) {
-      request.header(headers.get(i), headers.get(i + 1));
+    List<String> current = headers;
+    for (int i = 0; i < current.size(); i += 2) {
+      request.header(current.get(i), current.get(i + 1));
     }
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
   }
 
   /**
-   * Reads the token file again, and returns whether its token differs from the one in this request.
+   * Reads the token and the headers again, and returns whether they differ from those of this
+   * request.
    */
   boolean haveChangedSince(HttpRequest request) {
     readAgain();
+    List<String> current = headers;
+    for (int i = 0; i < current.size(); i += 2) {
+      if (current.get(i).toLowerCase(Locale.ROOT).endsWith("authorization")
+          && !request.headers().allValues(current.get(i)).contains(current.get(i + 1).strip())) {
+        return true;
+      }
+    }
     return token.isPresent()
         && !request.headers().allValues("Authorization").contains("Bearer " + token.get());
   }
@@ -129,6 +148,7 @@ public final class Credentials {
     readAt = System.nanoTime();
     try {
       file.ifPresent(path -> token = Optional.of(readToken(path)));
+      headers = List.copyOf(source.get());
     } catch (IllegalArgumentException e) {
       // The file is being replaced. The last token holds until it is back.
     }
