@@ -41,7 +41,10 @@ public record SessionServices(
         known.isPresent() || !tokens.hasProvider()
             ? Uni.createFrom().item(known)
             : tokens.byProvider(
-                provider.authenticate(new AccessTokenCredential(token)), token, origin);
+                Uni.createFrom()
+                    .deferred(() -> provider.authenticate(new AccessTokenCredential(token))),
+                token,
+                origin);
     return found.map(
         caller ->
             caller.orElseThrow(() -> log.unauthenticated(origin, Authenticator.UNKNOWN_TOKEN)));

@@ -120,6 +120,8 @@ public final class Authenticator {
   public Uni<Optional<Caller>> byProvider(
       Uni<SecurityIdentity> answer, String token, Caller.Origin origin) {
     return answer
+        .onFailure(TokenProblems::isOfUnknownKey)
+        .recoverWithUni(() -> provider.awaitKeys().chain(() -> answer))
         .onFailure()
         .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token)))
         .map(

@@ -1,10 +1,13 @@
 package io.trefoil.service;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.quarkus.oidc.TokenIntrospection;
 import io.quarkus.oidc.runtime.TenantConfigBean;
 import io.quarkus.security.identity.SecurityIdentity;
+import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.settings.LiveSetting;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
@@ -17,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.Config;
@@ -46,6 +50,13 @@ public final class IdentityProvider {
   private final AtomicLong rounds = new AtomicLong();
   private volatile boolean hasFailed;
 
+  /// The last fetch that a token with an unknown key has caused, and when it began.
+  @GuardedBy("this")
+  private CompletableFuture<Void> demanded = CompletableFuture.completedFuture(null);
+
+  @GuardedBy("this")
+  private long demandedNanos = System.nanoTime() - ROUND.toNanos();
+
   @Inject
   IdentityProvider(Provider<TenantConfigBean> tenants, TrefoilSettings settings, Config config) {
     this.tenants = tenants;
@@ -65,8 +76,8 @@ public final class IdentityProvider {
 
   /// Quarkus has no method that only fetches the keys. So this asks it to fetch them and verify an
   /// empty token, and ignores that the token is invalid.
-  private void fetchKeys() {
-    tenants
+  private CompletableFuture<Void> fetchKeys() {
+    return tenants
         .get()
         .getDefaultTenant()
         .initialize()
@@ -76,8 +87,26 @@ public final class IdentityProvider {
         .fail()
         .onFailure(InvalidJwtException.class)
         .recoverWithNull()
-        .subscribe()
-        .with(_ -> fetched(), this::notFetched);
+        .invoke(this::fetched)
+        .onFailure()
+        .invoke(this::notFetched)
+        .onFailure()
+        .recoverWithNull()
+        .replaceWithVoid()
+        .subscribeAsCompletionStage();
+  }
+
+  /// Ends when the keys have been fetched lately. Quarkus lets only the first token of a new key
+  /// wait for its fetch, and refuses those that come meanwhile. Forged tokens cause one fetch in a
+  /// round at most.
+  synchronized Uni<Void> awaitKeys() {
+    if (System.nanoTime() - demandedNanos >= ROUND.toNanos()) {
+      demandedNanos = System.nanoTime();
+      demanded = fetchKeys();
+    }
+    return Uni.createFrom()
+        .completionStage(
+            Future.fromCompletionStage(demanded, Vertx.currentContext()).toCompletionStage());
   }
 
   private void fetched() {

@@ -36,12 +36,17 @@ public final class TokenProblems {
     return Problem.of(ProblemKind.UNAUTHENTICATED, "The token is not valid: " + reason + ".");
   }
 
+  /// Whether a token was refused because this node does not have the key that it names.
+  public static boolean isOfUnknownKey(Throwable failure) {
+    return cause(failure, UnresolvableKeyException.class).isPresent();
+  }
+
   private static String reason(Throwable failure) {
     if (cause(failure, InvalidAlgorithmException.class).isPresent()
         || cause(failure, InvalidKeyException.class).isPresent()) {
       return "its algorithm (alg) is not that of the provider's key";
     }
-    if (cause(failure, UnresolvableKeyException.class).isPresent()) {
+    if (isOfUnknownKey(failure)) {
       return "its key (kid) is not among the provider's keys that this node has";
     }
     return cause(failure, InvalidJwtException.class)

@@ -17,10 +17,14 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jose4j.jwk.JsonWebKey;
@@ -41,6 +45,7 @@ class ProviderKeysIT {
   private final int respPort = Ports.free(1, 1);
   private HttpServer provider;
   private String issuer;
+  private volatile Duration answerDelay = Duration.ZERO;
 
   @BeforeEach
   void startProvider() throws Exception {
@@ -52,6 +57,7 @@ class ProviderKeysIT {
         "/",
         exchange -> {
           try (exchange) {
+            LockSupport.parkNanos(answerDelay.toNanos());
             byte[] page =
                 pages.get(exchange.getRequestURI().getPath()).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -103,6 +109,21 @@ class ProviderKeysIT {
         pages.put("/confirm", answer.formatted(other));
         assertEquals(401, status(node, "opaque"));
         assertEquals(401, status(node, token("new", "trefoil-reader")));
+      }
+    }
+  }
+
+  @Test
+  void clientsThatBringANewKeyTogetherAllSucceed() throws Exception {
+    try (var node = start();
+        var clients = Executors.newCachedThreadPool()) {
+      awaitStatus(404, node, token("old", "trefoil-reader"));
+      String token = token("new", "trefoil-reader");
+      answerDelay = Duration.ofMillis(500);
+      publish("new");
+      Callable<Integer> client = () -> status(node, token);
+      for (var answer : clients.invokeAll(Collections.nCopies(8, client))) {
+        assertEquals(404, answer.get());
       }
     }
   }
