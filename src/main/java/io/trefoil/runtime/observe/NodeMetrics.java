@@ -15,6 +15,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
+import io.trefoil.runtime.view.Release;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.storage.DiskSpace;
 import io.trefoil.transport.message.TransportCounters;
@@ -168,6 +169,10 @@ public final class NodeMetrics implements NodeListener {
         .description("Data copied to this node from other nodes")
         .register(registry);
     gauge("trefoil.disk.free.bytes", "Free space on the disk of the data directory", diskFree);
+    Gauge.builder("trefoil.build.info", () -> 1)
+        .tag("version", Release.VERSION)
+        .description("Always 1; the label names the release of this node")
+        .register(registry);
     Gauge.builder("trefoil.disk.used.ratio", diskUse, use -> use.get() / 100.0)
         .description(
             "Used part of the disk of the data directory, without trefoil.storage.reserve-bytes")
