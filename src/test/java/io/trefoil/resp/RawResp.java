@@ -109,4 +109,10 @@ public final class RawResp implements AutoCloseable {
   public void close() throws IOException {
     socket.close();
   }
+
+  /// Closes the connection as the system does when replies arrive for a client that has left.
+  public void reset() throws IOException {
+    socket.setSoLinger(true, 0);
+    socket.close();
+  }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /// Three simulated nodes, whose hosts answer each request with itself.
 @Tag("simulation")
 class BroadcastTest {
+  private static final long GAP = -1;
 
   private final Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 3).inProduction());
   private long sent;
@@ -97,7 +99,7 @@ class BroadcastTest {
     cluster.world.apply(new Fault.Reconnect());
     cluster.run(Duration.ofSeconds(5));
 
-    assertEquals(from(2), heardAt(1));
+    assertEquals(List.of(GAP, 2L), heardAt(1));
   }
 
   @Test
@@ -112,7 +114,7 @@ class BroadcastTest {
     cluster.run(Duration.ofSeconds(2));
 
     assertEquals(from(1), heardAt(1));
-    assertEquals(List.of(1L, 9L, 10L, 11L), heardAt(2));
+    assertEquals(List.of(1L, GAP), heardAt(2));
   }
 
   @Test
@@ -125,6 +127,18 @@ class BroadcastTest {
     cluster.run(Duration.ofSeconds(5));
 
     assertEquals(List.of(1L, 1L), heardAt(1));
+  }
+
+  @Test
+  void aFrozenNodeLearnsThatItsBacklogHasDiedWithTheSender() {
+    cluster.world.apply(new Fault.Pause(2));
+    resultWithin(1_400);
+    resultWithin(50);
+    cluster.crash(0);
+    cluster.world.apply(new Fault.Resume(2));
+    cluster.run(Duration.ofSeconds(15));
+    assertEquals(List.of(1L, GAP), heardAt(2));
+    assertEquals(from(1), heardAt(1));
   }
 
   private void send(int bytes) {
@@ -165,6 +179,6 @@ class BroadcastTest {
   }
 
   private static long numberIn(Value request) {
-    return ByteBuffer.wrap(request.bytes()).getLong();
+    return request.equals(BroadcastMessage.GAP) ? GAP : ByteBuffer.wrap(request.bytes()).getLong();
   }
 }

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 ///
 /// A process hears each request at most once, and those of one sender in their order (FIFO
 /// broadcast). It misses requests only if their sender fails, or cannot reach it for a long time.
-/// Nothing is stored.
+/// It then hears [BroadcastMessage#GAP] instead. Nothing is stored.
 public final class BroadcastMachine implements Machine<BroadcastMessage, BroadcastAlarm, Void> {
 
   /// The latest batch of a sender.
@@ -72,7 +72,12 @@ public final class BroadcastMachine implements Machine<BroadcastMessage, Broadca
       case Input.Told(Notice.Commanded(Command.AnswerBroadcasts command)) -> answer(command, turn);
       case Input.Heard(Peer from, Requests requests) -> receive(from, requests, turn);
       case Input.Heard(Peer from, Answers answers) -> sender.answered(from.id(), answers, turn);
-      case Input.Fired(BroadcastAlarm alarm, long late) -> sender.due(alarm.receiver(), late, turn);
+      case Input.Fired(BroadcastAlarm alarm, long late) -> {
+        if (map.get().filter(known -> known.contains(alarm.receiver())).isEmpty()) {
+          sender.forget(alarm.receiver());
+        }
+        sender.due(alarm.receiver(), late, turn);
+      }
       case Input.Told(_),
           Input.Asked(_, _, _),
           Input.Persisted(_),

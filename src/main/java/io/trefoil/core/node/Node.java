@@ -3,6 +3,7 @@ package io.trefoil.core.node;
 import io.trefoil.core.broadcast.BroadcastMachine;
 import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
 import io.trefoil.core.broadcast.protocol.BroadcastMessage;
+import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.listing.ListingMachine;
 import io.trefoil.core.listing.protocol.ListingAlarm;
@@ -101,6 +102,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final BroadcastMachine broadcasts;
   private final SlowStart slowStart;
   private final Pacer pacer;
+  private final LostBacklogs backlogs;
 
   /// The messages that wait for the end of a snapshot's pause. To the other machines, the pause
   /// looks like a slow network.
@@ -156,6 +158,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             new MembershipView(self, membership, this::map, this::progress, this::store),
             rules,
             chance.of("map"));
+    this.backlogs = new LostBacklogs(membership);
     this.clones = new CloneFilter(self, recoveredState.run(), membership, this::map);
     this.directory = new MapDirectory(self, maps, membership);
     RegisterSettings forRegisters = settings.registers(recoveredState, interpreter, rules);
@@ -320,6 +323,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
     NodeTurn turn = new NodeTurn(now, out);
     registers.begin(now, EffectAdapter.REGISTERS.to(turn));
+    if (now.nanos() - last.nanos() > 3 * FreezeDetector.PULSE.toNanos()) {
+      backlogs.interrupted(now);
+    }
     last = now;
     take(input, turn);
     Optional<List<Integer>> surplus = maps.takeDroppable();
@@ -362,6 +368,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         fired(alarm, late, turn);
         if (alarm instanceof Alarm.OfRegister(RegisterAlarm.PulseDue _)) {
           assessSpeed(turn.now);
+          reportLostBroadcasts(turn);
         }
       }
       case Input.Told(Notice.WarmedUp _) -> slowStart.warmedUp();
@@ -559,6 +566,15 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     while (!snapshots.isPaused() && !heldVotes.isEmpty()) {
       var vote = heldVotes.remove();
       turn.send(vote.getKey(), vote.getValue());
+    }
+  }
+
+  private void reportLostBroadcasts(NodeTurn turn) {
+    if (membership.isIsolated()) {
+      backlogs.interrupted(turn.now);
+    }
+    if (backlogs.takeLoss(turn.now)) {
+      turn.announce(new Event.BroadcastsHeard(0, id(), List.of(BroadcastMessage.GAP)));
     }
   }
 

@@ -33,6 +33,9 @@ public final class Sentinel {
 
   private static final long NOT_READY = Long.MAX_VALUE;
 
+  /// A node that is starting or joining is named only if none is ready.
+  private static final long NOT_READY_YET = NOT_READY - 1;
+
   /// The Redis port of a node.
   ///
   /// @param readySinceMillis by that node's wall clock
@@ -82,7 +85,7 @@ public final class Sentinel {
     readySinceMillis =
         node.readiness().ready()
             ? Math.min(readySinceMillis, System.currentTimeMillis())
-            : NOT_READY;
+            : node.readiness().canServe() ? NOT_READY_YET : NOT_READY;
   }
 
   /// This node's answer to [#QUESTION].

@@ -127,6 +127,7 @@ public final class ConnectionCommands {
     if (words.size() > 2) {
       throw CommandException.arity("ping");
     }
+    session.requireServing(); // Health checks and pools must learn that another node is needed.
     if (session.isOnlyListening()) {
       return Reply.bulks(List.of(Bytes.of("pong"), words.size() == 1 ? Bytes.EMPTY : words.get(1)));
     }

@@ -62,8 +62,13 @@ record ScanCursors(Session session) {
 
   private Key key(long cursor) {
     String owner = session.caller().hasToken() ? session.caller().name() : "";
-    return HiddenKeys.of(
-        "cursors/" + DigestUtils.sha256Hex(owner) + "/" + session.database() + "/" + cursor);
+    return new Key(
+        HiddenKeys.CURSORS
+            + DigestUtils.sha256Hex(owner)
+            + "/"
+            + session.database()
+            + "/"
+            + cursor);
   }
 
   /// For the client SCAN is a read, which it may repeat after any failure.

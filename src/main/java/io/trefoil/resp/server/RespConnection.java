@@ -15,12 +15,14 @@ import io.trefoil.resp.Session;
 import io.trefoil.resp.channel.Delivery;
 import io.trefoil.resp.codec.FramingException;
 import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.runtime.observe.LogLimit;
 import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.impl.ContextInternal;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -42,6 +44,7 @@ import org.jboss.logging.Logger;
 final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
+  private static final LogLimit ABANDONED = new LogLimit(Duration.ofMinutes(1));
 
   /// After so many rounds, other connections of the event loop get to run.
   private static final int MAX_ROUNDS = 16;
@@ -93,6 +96,13 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private String outageReason;
 
   private boolean hasInputEnded;
+
+  /// Whether the client has left, and commands of it are still running; and the timer that ends
+  /// them.
+  private boolean isOrphan;
+
+  private Future<?> orphanEnd;
+
   private boolean isMoving;
   private boolean hasWork;
   private boolean isFlushDue;
@@ -121,6 +131,17 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       pipeline.drain(outbox);
       outbox.add(delivery.encoded(session.protocol()));
     }
+  }
+
+  /// Ends the connection of a subscriber, because only that tells it that it has missed messages.
+  /// For any thread.
+  void messagesLost() {
+    later(
+        () -> {
+          if (!session.subscriptions().isEmpty()) {
+            end(null);
+          }
+        });
   }
 
   /// Takes no more commands. The result ends when the others are answered. For any thread.
@@ -177,11 +198,39 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void exceptionCaught(ChannelHandlerContext handler, Throwable cause) {
     LOG.debug("A connection broke", cause);
-    drop();
+    channel.unsafe().close(channel.newPromise());
   }
 
+  /// As in Redis, commands still run if their client has left without waiting for the replies. That
+  /// ends after one timeout, because the client may go on at another node.
   @Override
   public void channelInactive(ChannelHandlerContext handler) {
+    hasInputEnded = true;
+    isOrphan = phase != Phase.ENDED && !session.isUnauthenticated();
+    cancelDeadline();
+    if (isOrphan) {
+      orphanEnd = after(session.settings().resp().timeout().toMillis(), this::abandon);
+      step(() -> {});
+    } else {
+      release();
+    }
+    handler.fireChannelInactive();
+  }
+
+  private void abandon() {
+    if (ABANDONED.next().isPresent()) {
+      LOG.warnf(
+          "The Redis client at %s has left without its replies. Its last commands may not have run.",
+          session.address());
+    }
+    release();
+  }
+
+  private void release() {
+    if (isOrphan) {
+      orphanEnd.cancel(false);
+    }
+    isOrphan = false;
     phase = Phase.ENDED;
     cancelDeadline();
     inbox.clear();
@@ -190,7 +239,6 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     ahead.close();
     unread.close();
     answered.complete(null);
-    handler.fireChannelInactive();
   }
 
   private void later(Runnable change) {
@@ -223,13 +271,15 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void move() {
-    for (int round = 0; hasWork && !isYielding && channel.isActive(); round++) {
+    for (int round = 0; hasWork && !isYielding && (channel.isActive() || isOrphan); round++) {
       hasWork = false;
       pipeline.drain(outbox);
-      if (outbox.bytes() >= ReplyOutbox.PART) {
+      if (isOrphan) {
+        outbox.clear();
+      } else if (outbox.bytes() >= ReplyOutbox.PART) {
         outbox.flush();
       }
-      if (channel.isWritable()) {
+      if (channel.isWritable() || isOrphan) {
         decode();
         pipeline.start();
       }
@@ -294,7 +344,9 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void send() {
-    if (pipeline.isEmpty()) {
+    if (isOrphan && pipeline.isEmpty()) {
+      release();
+    } else if (pipeline.isEmpty()) {
       if (farewell != null) {
         outbox.add(ReplyEncoder.encode(new Reply.Failure(farewell), session.protocol()));
         farewell = null;
@@ -417,6 +469,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   /// Closes the connection without sending what its client has not read.
   private void drop() {
+    phase = Phase.ENDED;
     channel.unsafe().close(channel.newPromise());
   }
 }

@@ -137,6 +137,10 @@ public class RespPort {
   /// that gets no answer.
   private Value answer(Value request) {
     List<Bytes> words = ProgramCodec.words(request);
+    if (words.isEmpty()) { // A gap: messages for this node were lost.
+      connections.forEach(RespConnection::messagesLost);
+      return request;
+    }
     try {
       return ProgramCodec.encode(
           words.equals(Sentinel.QUESTION)

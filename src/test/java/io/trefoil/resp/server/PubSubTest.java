@@ -3,6 +3,7 @@ package io.trefoil.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.redis.Bytes;
@@ -125,14 +126,27 @@ class PubSubTest extends TestPort {
   }
 
   @Test
-  void aSentinelNamesOnlyANodeThatIsReady() throws IOException {
+  void aSentinelNamesOnlyANodeThatCanServe() throws IOException {
     RawResp client = start();
     services.sentinel().secondPassed(new Address("host", 7));
     String question = "SENTINEL get-master-addr-by-name mymaster";
     client.expect(
         question + "; SENTINEL MASTER other", "[host, 7]; -ERR No such master*'mymaster'.");
+    node.show(new Readiness(false, "", Map.of("warm", false, "inService", true)));
+    client.expect(question, "[host, 7]");
     node.show(new Readiness(false, "The node is draining.", Map.of()));
     client.expect(question + "; SENTINEL MASTERS", "nil; []");
+  }
+
+  @Test
+  void aGapEndsOnlyTheConnectionsOfSubscribers() throws IOException {
+    RawResp subscriber = start();
+    subscriber.ask("SUBSCRIBE c");
+    RawResp other = connect();
+    other.ask("PING");
+    node.broadcast(BroadcastMessage.GAP).await().indefinitely();
+    assertEquals(RawResp.CLOSED, subscriber.read());
+    other.expect("PING", "+PONG");
   }
 
   /// A node with a lower port has been ready for longer.

@@ -43,6 +43,7 @@ class UnreadyNodeTest extends TestPort {
     start();
     pass(10 * LEAVE_SECONDS, ISOLATED);
     RawResp client = served(connect());
+    client.expect("PING", "-TRYAGAIN *");
     pass(LEAVE_SECONDS - 1, ISOLATED);
     node.next(NOT_DONE);
     client.expect("GET a", "-TRYAGAIN *");
@@ -115,6 +116,17 @@ class UnreadyNodeTest extends TestPort {
     assertEquals(1, node.requests().size());
   }
 
+  @Test
+  void commandsRunAlthoughTheirClientHasLeft() throws IOException {
+    RawResp client = start();
+    client.send(RawResp.encode("ECHO unread; SET slow 1; SET a 1; SET b 1"));
+    await(node.reached::isDone);
+    client.reset();
+    served(connect());
+    node.gate.complete(null);
+    await(() -> node.requests().size() == 3);
+  }
+
   private List<String> slowPipeline(int seconds) throws IOException {
     RawResp client = start();
     client.send(RawResp.encode("SET slow 1; SET a 1; SET b 1"));
@@ -125,7 +137,7 @@ class UnreadyNodeTest extends TestPort {
   }
 
   private static RawResp served(RawResp client) throws IOException {
-    client.expect("PING", "+PONG");
+    client.expect("ECHO a", "a");
     return client;
   }
 

@@ -9,6 +9,9 @@ public sealed interface BroadcastMessage {
   /// The most requests in a batch. With that many, the largest answers still fit into a packet.
   int MAX_ITEMS = 64;
 
+  /// The request that a host hears in place of requests that were lost. No other request is empty.
+  Value GAP = Value.of(new byte[0]);
+
   /// The run of the node that sent the requests.
   long run();
 

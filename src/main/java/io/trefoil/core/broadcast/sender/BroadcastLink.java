@@ -3,6 +3,7 @@ package io.trefoil.core.broadcast.sender;
 import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
 import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.broadcast.protocol.BroadcastTurn;
+import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -16,6 +17,7 @@ import java.util.List;
 ///
 /// While the node answers, broadcasts wait for it, and that limits the queue. If it is silent, they
 /// no longer wait, and the oldest requests are dropped when the queue is too long or too old.
+/// [BroadcastMessage#GAP] takes their place, and is never dropped.
 final class BroadcastLink {
 
   private static final int BATCH_BYTES = 64 << 10;
@@ -36,6 +38,9 @@ final class BroadcastLink {
   private long queuedBytes;
   private long sentNanos;
   private boolean isSilent;
+
+  /// The number of the last request that was dropped; 0 if the gap has been sent since.
+  private long dropped;
 
   BroadcastLink(NodeId receiver, long run, ClusterDirectory directory) {
     this.receiver = receiver;
@@ -81,16 +86,21 @@ final class BroadcastLink {
       batch.forEach(each -> each.stopWaitingFor(receiver, turn));
       queue.forEach(each -> each.stopWaitingFor(receiver, turn));
     }
-    if (isSilent && isOld(batch.getFirst(), turn)) {
+    if (isSilent && isOld(batch.getFirst(), turn) && !isGapUnderWay()) {
+      dropped = Math.max(dropped, batch.getLast().command.number());
       trim(turn);
       sendNext(turn);
     } else {
+      if (isSilent) {
+        trim(turn);
+      }
       send(turn);
     }
   }
 
   private void trim(BroadcastTurn turn) {
     while (!queue.isEmpty() && (queuedBytes > BACKLOG_BYTES || isOld(queue.getFirst(), turn))) {
+      dropped = queue.element().command.number();
       queuedBytes -= queue.remove().bytes();
     }
   }
@@ -102,7 +112,20 @@ final class BroadcastLink {
   private void sendNext(BroadcastTurn turn) {
     batch.clear();
     long before = queuedBytes;
-    while (!queue.isEmpty()
+    if (dropped != 0) { // The gap travels alone, so that it also passes a path for small packets.
+      batch.add(
+          new OpenBroadcast(
+              new Command.Broadcast(dropped, BroadcastMessage.GAP),
+              List.of(),
+              List.of(),
+              turn.nanos()));
+      dropped = 0;
+      // Its subscribers are disconnected, and new ones must not get what was published before.
+      queue.clear();
+      queuedBytes = 0;
+    }
+    while (!isGapUnderWay()
+        && !queue.isEmpty()
         && batch.size() < BroadcastMessage.MAX_ITEMS
         && before - queuedBytes < BATCH_BYTES) {
       batch.add(queue.remove());
@@ -126,5 +149,13 @@ final class BroadcastLink {
 
   private long batchNumber() {
     return batch.getFirst().command.number();
+  }
+
+  boolean isSilent() {
+    return isSilent;
+  }
+
+  boolean isGapUnderWay() {
+    return !isIdle() && batch.getFirst().command.request().equals(BroadcastMessage.GAP);
   }
 }

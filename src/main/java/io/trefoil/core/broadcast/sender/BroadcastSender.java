@@ -55,4 +55,10 @@ public final class BroadcastSender {
       }
     }
   }
+
+  /// Gives up a node that is no longer a member.
+  public void forget(NodeId node) {
+    links.computeIfPresent(
+        node, (_, link) -> link.isGapUnderWay() && link.isSilent() ? null : link);
+  }
 }
