@@ -17,6 +17,7 @@ import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.workload.Clients;
 import io.trefoil.simulation.workload.ExpiryProbe;
 import io.trefoil.simulation.workload.Mirror;
+import io.trefoil.simulation.workload.SickNodeProbe;
 import io.trefoil.simulation.workload.ToldChanges;
 import io.trefoil.simulation.workload.Workload;
 import io.trefoil.simulation.world.Fault;
@@ -137,6 +138,9 @@ public final class Simulation {
       if (well || isLost()) {
         checkHistories();
         checkSnapshots();
+      }
+      if (well && settings.scenario() == Scenario.MAYHEM) {
+        checkProgress();
       }
     }
     return Report.of(settings, world, history, forcedPartitions, dataLossGuard, trace.hash());
@@ -313,6 +317,24 @@ public final class Simulation {
       probe.check().ifPresent(what -> world.violated(ExpiryProbe.RULE, what));
     }
     return world.violations().isEmpty();
+  }
+
+  /// Makes one node of the healed cluster sick. The others must be a healthy majority for every
+  /// key.
+  private void checkProgress() {
+    if (world.violations().isEmpty()
+        && dataLossGuard.dispensable() > 0
+        && isStable()
+        && isReady()) {
+      var all = SickNodeProbe.Sickness.values();
+      var probe =
+          new SickNodeProbe(
+              world,
+              clients.random().nextInt(settings.nodes()),
+              all[clients.random().nextInt(all.length)]);
+      world.run(SickNodeProbe.DURATION);
+      probe.check().ifPresent(what -> world.violated(SickNodeProbe.RULE, what));
+    }
   }
 
   private Optional<String> difference() {

@@ -48,4 +48,9 @@ public record DiskSpace(long totalBytes, long freeBytes, long reserveBytes) {
     long used = totalBytes - freeBytes;
     return usable <= 0 ? 0 : (int) Math.min(FULL - 1, used * (double) FULL / usable);
   }
+
+  /// Whether less than a third of the reserve is left, which is kept for deletions and votes.
+  public boolean isCritical() {
+    return freeBytes < reserveBytes / 3;
+  }
 }

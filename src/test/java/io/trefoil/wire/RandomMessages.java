@@ -353,7 +353,7 @@ public final class RandomMessages {
       case RegisterMessage.Declined _ ->
           new RegisterMessage.Inquire(values.transactionId(), values.coin());
       case RegisterMessage.Inquire _ ->
-          new RegisterMessage.Heartbeat(values.transactionId(), values.coin());
+          new RegisterMessage.Heartbeat(values.transactionId(), values.coin(), values.count(0));
       case RegisterMessage.Heartbeat _ -> new RegisterMessage.Accepted(roundId());
     };
   }

@@ -22,12 +22,19 @@ public sealed interface Notice {
   ///
   /// @param usePercent how much of the disk is in use, not counting its reserve. At 100 the reserve
   ///   is being used, and clients can store no new values here
-  /// @param isExhausted whether half of the reserve is gone too. The node then stores no new value
-  ///   at all
-  record DiskMeasured(int usePercent, boolean isExhausted) implements Notice {
+  /// @param isExhausted whether half of the reserve is gone too. The node then stores a value only
+  ///   if no quorum is left without it
+  /// @param isCritical whether the node is about to stop for lack of space, and stores no value at
+  ///   all
+  record DiskMeasured(int usePercent, boolean isExhausted, boolean isCritical) implements Notice {
 
     /// The `usePercent` from which the reserve is being used.
     public static final int FULL = 100;
+
+    /// A disk that is not critical.
+    public DiskMeasured(int usePercent, boolean isExhausted) {
+      this(usePercent, isExhausted, false);
+    }
 
     /// Whether the reserve is being used.
     public boolean isFull() {

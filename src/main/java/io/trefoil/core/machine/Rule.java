@@ -132,6 +132,14 @@ public enum Rule {
   /// transactions could wait for each other.
   WOUND_YOUNGER,
 
+  /// A transaction that makes no progress loses the locks that others wait for. Otherwise one node
+  /// with a bad network or disk blocks keys at all nodes.
+  ABORT_STALLED,
+
+  /// A transaction judges the expiry of all its keys at one instant. Otherwise it could see one of
+  /// two values that expire together.
+  EXPIRE_AT_ONE_INSTANT,
+
   /// A transaction without locks reads its keys until it finds the same twice in a row.
   READ_TWICE,
 

@@ -273,7 +273,7 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
         describe(epoch, self().metadata().diskUse());
         gossiper.epochChanged();
       }
-      case Notice.DiskMeasured(int usePercent, _) ->
+      case Notice.DiskMeasured(int usePercent, _, _) ->
           describe(self().metadata().epoch(), usePercent);
       case Notice.Commanded(Command.ForceCouncil(_, List<NodeId> givenUp)) ->
           givenUp.forEach(member -> claimRules.giveUp(member, turn));

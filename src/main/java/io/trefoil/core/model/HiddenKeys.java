@@ -11,6 +11,10 @@ public final class HiddenKeys {
   /// keys leave them out as well.
   public static final String WARM_UP = PREFIX + "warm-up/";
 
+  /// The prefix of the positions of scans. Full disks still take them, because a scan finds what
+  /// can be deleted.
+  public static final String CURSORS = PREFIX + "cursors/";
+
   private HiddenKeys() {}
 
   /// The hidden key for a name such as `cursors/17`.

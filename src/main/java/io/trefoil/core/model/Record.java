@@ -108,4 +108,15 @@ public record Record(
         base,
         lock.map(full -> full.deciding(List.of())));
   }
+
+  /// Whether a write in place of this record leads to free space, so that full disks allow it: it
+  /// deletes the value, makes it smaller, or lets it expire sooner.
+  ///
+  /// @param nextExpiry milliseconds since 1970; 0 for never
+  public boolean isFreedBy(Optional<Value> next, long nextExpiry) {
+    boolean isSooner = nextExpiry != 0 && (expiresAtMillis == 0 || nextExpiry < expiresAtMillis);
+    return next.isEmpty()
+        || next.get().bytes().length < valueBytes()
+        || isSooner && next.equals(value);
+  }
 }

@@ -28,4 +28,20 @@ public record StoredOutcome(
     }
     return bytes;
   }
+
+  /// Stands in for the large outcome of a transaction in an answer that has no room for it. It
+  /// still shows that the Idempotency-Key was used, and by which request.
+  public StoredOutcome withheld() {
+    return new StoredOutcome(
+        idempotency,
+        fingerprint,
+        untilMillis,
+        new ChangeResult.Invalid(ChangeResult.Cause.REPLY_TOO_LARGE));
+  }
+
+  /// Whether the outcome of a transaction is [#withheld].
+  public boolean isWithheld() {
+    return result instanceof ChangeResult.Invalid(var cause)
+        && cause == ChangeResult.Cause.REPLY_TOO_LARGE;
+  }
 }

@@ -36,8 +36,7 @@ public final class Workspace {
     return wallMillis;
   }
 
-  /// A key's record; empty if it has no value. A value that has reached its expiry since it was
-  /// locked is still there.
+  /// A key's record; empty if it has no value. Expiry has been judged before the run.
   public Optional<Record> get(Key key) {
     Record record = latest(key);
     return record.value().isPresent()

@@ -187,7 +187,9 @@ public final class RegisterMachine
     this.coordinator =
         new Coordinator(
             directory, trips, batcher, settings.admission().maxOpen(), this::beginTransaction);
-    this.steps = new TransactionSteps(context, coordinator, proposer.slowLane());
+    this.steps =
+        new TransactionSteps(
+            context, coordinator, proposer.slowLane(), settings.admission().transactionBytes());
     this.resolver = new LockResolver(steps);
     this.transactions = new TransactionScheduler(steps);
     this.admission =
@@ -544,7 +546,7 @@ public final class RegisterMachine
         partitionReplicas.adopt(turn);
         trips.mapAdopted(turn);
       }
-      case Notice.DiskMeasured(_, boolean isExhausted) -> replica.refuseValues(isExhausted);
+      case Notice.DiskMeasured disk -> replica.diskMeasured(disk);
       case Notice.Stopped _ -> {
         admission.stopped(turn);
         collector.suspectAll(pending, turn.nanos());

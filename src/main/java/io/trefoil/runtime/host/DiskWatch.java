@@ -46,7 +46,8 @@ final class DiskWatch {
 
   private void tell(DiskSpace space) {
     metrics.observe(space);
-    var notice = new Notice.DiskMeasured(space.usePercent(), space.isExhausted());
+    var notice =
+        new Notice.DiskMeasured(space.usePercent(), space.isExhausted(), space.isCritical());
     if (!notice.equals(told)) {
       told = notice;
       host.deliver(notice);

@@ -46,7 +46,11 @@ public record ClusterSummary(String level, String message, String reason, String
     Optional<ClusterSummary> blocked = BlockedPathText.of(view.blocked());
     return cloned(view)
         .or(() -> unavailable(view))
-        .or(() -> full(members).map(full -> joining(view).map(full::and).orElse(full)))
+        .or(
+            () ->
+                full(members)
+                    .map(full -> joining(view).map(full::and).orElse(full))
+                    .map(full -> away(members).map(full::and).orElse(full)))
         .map(worse -> blocked.map(worse::and).orElse(worse))
         .or(() -> blocked.map(paths -> away(members).map(paths::and).orElse(paths)))
         .map(cause -> unserved.map(cause::withNumbers).orElse(cause))

@@ -118,8 +118,11 @@ public final class OutcomeProblems {
   }
 
   private static ProblemException exception(ProblemKind kind, Reason reason, String consequence) {
-    return new ProblemException(
-        Problem.of(kind, explain(reason) + consequence).missing(missing(reason)));
+    String cause =
+        reason instanceof Reason.DiskFull && kind != ProblemKind.DISK_FULL
+            ? "A needed replica has no space at all for this key's latest value. Make room on its disk, or start the members that are away."
+            : explain(reason);
+    return new ProblemException(Problem.of(kind, cause + consequence).missing(missing(reason)));
   }
 
   private static String explain(Reason reason) {

@@ -44,6 +44,8 @@ public enum FaultKind {
   DEAF,
   /// One direction between two nodes loses most packets and delays the others.
   BAD_LINK,
+  /// A node's paths carry only small packets. The limit is low, because simulated values are small.
+  SMALL_PACKETS,
   /// One clock steps by up to an hour either way, and back.
   CLOCK_STEP,
   /// One clock steps likewise and stays wrong. Another process is killed and started again.
@@ -117,6 +119,8 @@ public enum FaultKind {
               random.nextInt(2, MAX_FLAPS));
       case MUTE -> isolate(host, hosts, Fault.OneWay::new);
       case DEAF -> isolate(host, hosts, (deaf, each) -> new Fault.OneWay(each, deaf));
+      case SMALL_PACKETS ->
+          episode(new Fault.SmallPackets(host, random.nextInt(150, 600)), new Fault.Reconnect());
       case BAD_LINK -> episode(new Fault.Link(host, other, bad(random)), new Fault.Reconnect());
       case CLOCK_STEP -> clockStep(host, random.nextLong(-HOUR_MILLIS, HOUR_MILLIS + 1));
       case CLOCK_STEP_AND_RESTART ->

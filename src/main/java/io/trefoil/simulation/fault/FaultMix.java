@@ -144,6 +144,7 @@ public enum FaultMix {
   /// release.
   MAYHEM(
       Duration.ofSeconds(2),
+      FaultKind.SMALL_PACKETS,
       FaultKind.CLOCK_STEP_AND_RESTART,
       FaultKind.FORGE,
       FaultKind.CRASH,

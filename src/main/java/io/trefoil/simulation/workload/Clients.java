@@ -44,6 +44,7 @@ public final class Clients {
   private final Map<Integer, Optional<Host>> connections = new LinkedHashMap<>();
 
   private boolean isCrowd;
+  private boolean variesTimeouts;
   private boolean stopped;
   private boolean expectsSuccess;
   private int open;
@@ -90,6 +91,11 @@ public final class Clients {
   /// token or address. The clients name no timeout, so a strained node may take longer.
   void formCrowd() {
     isCrowd = true;
+  }
+
+  /// From now on, one in eight requests that may fail has a timeout of a few milliseconds.
+  void varyTimeouts() {
+    variesTimeouts = true;
   }
 
   private Source sourceOf(int client) {
@@ -177,7 +183,9 @@ public final class Clients {
   }
 
   private Request request(Operation operation) {
-    return new Request(operation, Request.Ack.QUORUM, 0, timeoutMillis);
+    boolean isHasty = variesTimeouts && !expectsSuccess && random.nextInt(8) == 0;
+    return new Request(
+        operation, Request.Ack.QUORUM, 0, isHasty ? random.nextLong(5, 60) : timeoutMillis);
   }
 
   /// Asks any running node for one page of keys.

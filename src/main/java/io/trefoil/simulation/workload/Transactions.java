@@ -51,6 +51,7 @@ public final class Transactions implements Workload {
 
   @Override
   public void start(Clients clients) {
+    clients.varyTimeouts();
     others.start(clients);
     for (int client = FIRST_CLIENT; client < FIRST_CLIENT + CLIENTS; client++) {
       clients.keepConnection(client);
@@ -121,11 +122,16 @@ public final class Transactions implements Workload {
     };
   }
 
+  /// The values that a transaction gives an expiry end together.
   private Operation transaction(RandomGenerator random) {
+    long ttlMillis = random.nextLong(1, 2 * PERIOD_NANOS / 1_000_000);
     return new OperationList(
         Stream.generate(() -> part(anyKey(random), random))
             .limit(random.nextInt(2, MAX_OPERATIONS + 1))
-            .map(part -> Request.of(part).expiringAfter(mix.ttlMillis(part, random)))
+            .map(
+                part ->
+                    Request.of(part)
+                        .expiringAfter(mix.ttlMillis(part, random) == 0 ? 0 : ttlMillis))
             .toList());
   }
 

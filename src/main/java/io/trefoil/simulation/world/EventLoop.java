@@ -320,7 +320,8 @@ final class EventLoop {
   private void send(Host host, Peer to, Envelope message) {
     host.processor.step(now);
     Host receiver = routes.get(to.address());
-    if (receiver == null) {
+    if (receiver == null
+        || network.isTooLarge(host.number(), receiver.number(), message.message())) {
       return;
     }
     int bytes = size.applyAsInt(message);

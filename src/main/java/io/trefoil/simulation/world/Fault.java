@@ -119,6 +119,10 @@ public sealed interface Fault {
   /// Only then does the host find it warm.
   record ColdStart(int host, int factor, Duration lasting) implements Fault {}
 
+  /// Only messages of up to so many bytes travel to and from a host, as if its TCP were blocked.
+  /// Those of membership always do. It ends with [Reconnect].
+  record SmallPackets(int host, int bytes) implements Fault {}
+
   /// A disk becomes slower by a factor.
   record SlowDisk(int host, double factor) implements Fault {}
 }

@@ -1,6 +1,8 @@
 package io.trefoil.simulation.world;
 
+import io.trefoil.core.node.Message;
 import io.trefoil.simulation.hardware.LinkQuality;
+import io.trefoil.wire.packet.EncodedMessage;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -23,6 +25,9 @@ public final class VirtualNetwork {
   private final long[] bytes;
   private LinkQuality quality;
   private boolean whole = true;
+
+  /// The size in bytes of the largest message that passes, for the hosts that have such a limit.
+  final Map<Integer, Integer> largest = new LinkedHashMap<>();
 
   /// A network in which all links have the same quality.
   public VirtualNetwork(RandomGenerator random, int hosts, LinkQuality quality) {
@@ -100,6 +105,7 @@ public final class VirtualNetwork {
     Arrays.fill(parts, 0);
     cuts.clear();
     links.clear();
+    largest.clear();
     whole = true;
   }
 
@@ -114,5 +120,16 @@ public final class VirtualNetwork {
       return random.nextLong(most, TAIL_FACTOR * most + 1);
     }
     return least == most ? least : random.nextLong(least, most + 1);
+  }
+
+  /// Whether a message is too large for the path between two hosts.
+  boolean isTooLarge(int from, int to, Message message) {
+    int limit =
+        Math.min(
+            largest.getOrDefault(from, Integer.MAX_VALUE),
+            largest.getOrDefault(to, Integer.MAX_VALUE));
+    return limit != Integer.MAX_VALUE
+        && !(message instanceof Message.OfMembership)
+        && EncodedMessage.of(message).bytes() > limit;
   }
 }

@@ -283,6 +283,7 @@ public final class World {
       case Fault.OneWay(int from, int to) -> eventLoop.network.cut(from, to);
       case Fault.Link(int from, int to, var quality) -> eventLoop.network.set(from, to, quality);
       case Fault.Links(var quality) -> eventLoop.network.set(quality);
+      case Fault.SmallPackets(int host, int bytes) -> eventLoop.network.largest.put(host, bytes);
       case Fault.Reconnect() -> eventLoop.network.heal();
       case Fault.Heal() -> heal();
       case Fault.ClockStep(int host, long millis) -> stepClock(hosts.get(host), millis);

@@ -201,12 +201,14 @@ final class TransactionCodec {
     int message = out.begin(field);
     encode(out, RegisterProto.Heartbeat.TRANSACTION_FIELD_NUMBER, heartbeat.transaction());
     out.bool(RegisterProto.Heartbeat.IS_RUNNING_FIELD_NUMBER, heartbeat.isRunning());
+    out.varint(RegisterProto.Heartbeat.STALLED_MILLIS_FIELD_NUMBER, heartbeat.stalledMillis());
     out.end(message);
   }
 
   static RegisterMessage.Heartbeat heartbeat(ProtoReader in) throws UndecodableException {
     return new RegisterMessage.Heartbeat(
         transactionId(in.message(RegisterProto.Heartbeat.TRANSACTION_FIELD_NUMBER)),
-        in.bool(RegisterProto.Heartbeat.IS_RUNNING_FIELD_NUMBER));
+        in.bool(RegisterProto.Heartbeat.IS_RUNNING_FIELD_NUMBER),
+        in.varint(RegisterProto.Heartbeat.STALLED_MILLIS_FIELD_NUMBER));
   }
 }

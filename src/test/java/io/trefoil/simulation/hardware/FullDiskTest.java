@@ -4,23 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes whose disks are full. `-Dtrefoil.seeds=200` runs more seeds.
 @Tag("simulation")
@@ -108,6 +114,40 @@ class FullDiskTest {
       assertEquals(Set.of(id(cluster, 1)), fullNodes(refused));
     }
     cluster.assertClean();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatAFullDiskHasMissedCanBeReadAndDeletedBesideADeadNode(boolean isCritical) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 3).inProduction());
+    cluster.world.tell(cluster.world.host(2), new Notice.DiskMeasured(100, true, isCritical));
+    cluster.run(SOON);
+    List<Key> keys = IntStream.range(0, 12).mapToObj(i -> new Key("k" + i)).toList();
+    keys.forEach(
+        key ->
+            assertInstanceOf(Outcome.Done.class, cluster.ask(0, Cluster.put(key, "new", ALWAYS))));
+    cluster.run(Duration.ofSeconds(3));
+    cluster.crash(1);
+    cluster.run(Duration.ofSeconds(3));
+
+    for (Key key : keys) {
+      Outcome read = cluster.ask(cluster.anyRunning(), get(key));
+      assertEquals(Optional.of(Cluster.value("new")), Cluster.found(read), key + ": " + read);
+    }
+    assertInstanceOf(Outcome.Done.class, cluster.ask(0, Cluster.delete(keys.getLast())));
+    Outcome both =
+        cluster.ask(
+            0,
+            new OperationList(
+                keys.subList(0, 2).stream().map(Cluster::delete).map(Request::of).toList()));
+    if (isCritical) {
+      assertEquals(Set.of(id(cluster, 2)), fullNodes(both));
+    } else {
+      assertInstanceOf(Outcome.Transacted.class, both);
+      assertInstanceOf(
+          Outcome.Done.class,
+          cluster.ask(0, Cluster.put(new Key(HiddenKeys.CURSORS + 1), "k", ALWAYS)));
+    }
   }
 
   private static void fill(Cluster cluster, int usePercent, boolean isExhausted, int... hosts) {

@@ -171,7 +171,7 @@ public final class Admission {
     int partition = coordinator.partitionOf(request.operation().key());
     boolean isStrained = waiting > 0 || meanNanos == 0 || expectedNanos() > STRAINED.toNanos();
     boolean isExtended =
-        isStrained
+        (isStrained || coordinator.waitsAtItsKey(request.operation()))
             && source.acceptsLongerTimeout()
             && request.ack() == Request.Ack.QUORUM
             && coordinator.missingQuorum(partition).isEmpty();

@@ -11,8 +11,10 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.proposer.Proposer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.RegisterAlarm;
@@ -127,10 +129,21 @@ public final class Batcher {
     send(batch, turn);
   }
 
+  /// If this node's proposer is waiting for a lock, it also aborts it. Clients may have come here
+  /// because the first voter is the one that is stuck.
   private void chooseProposer(KeyBatch batch, RegisterTurn turn) {
+    boolean staysHere =
+        batch.proposers.isEmpty()
+            && batch.operations.getFirst().request.operation() instanceof TransactionStep.Abort
+            && own.failureReason(batch.topic.key()).isPresent();
     batch.proposers.add(
-        choice.next(
-            batch.topic.key(), trips.voters(batch.topic.partition()), batch.proposers, turn.now()));
+        staysHere
+            ? self
+            : choice.next(
+                batch.topic.key(),
+                trips.voters(batch.topic.partition()),
+                batch.proposers,
+                turn.now()));
     batch.sendings = 0;
   }
 
@@ -206,6 +219,9 @@ public final class Batcher {
       place++;
     }
     batch.giveBack(place);
+    if (place < batch.operations.size()) {
+      shed(batch, turn);
+    }
     // Large replies stay on the voters' disks until our next receipt replaces them. If no change is
     // waiting to do that, tell the proposer that it can remove them.
     if (Receipt.areLarge(applied.results())
@@ -216,6 +232,20 @@ public final class Batcher {
     }
     int foundBytes = applied.found().map(Record::valueBytes).orElse(0);
     end(batch, Math.max(foundBytes, ChangeResult.replyBytes(applied.results())), turn);
+  }
+
+  /// The proposer could apply only a part of a batch, so the key is overloaded. Refuses the waiting
+  /// programs that have used half of their time, as [Admission] does. If they were sent again, they
+  /// could time out on their way, and have an unknown outcome.
+  private static void shed(KeyBatch batch, RegisterTurn turn) {
+    for (OpenOperation each : List.copyOf(batch.waiting)) {
+      Deadline deadline = each.deadline();
+      if (each.request.operation() instanceof Operation.Call
+          && deadline.leftNanos(turn.now()) < turn.nanos() - deadline.sinceNanos()) {
+        each.fail(new Outcome.Reason.Overloaded(), turn);
+      }
+    }
+    batch.waiting.removeIf(OpenOperation::isAnswered);
   }
 
   private void answer(
@@ -244,6 +274,10 @@ public final class Batcher {
     KeyBatch batch = byNumber.get(delayed.batch());
     if (batch != null && batch.proposers.getLast().equals(from)) {
       batch.isDelayed = true;
+      long excused =
+          (delayed.isPostponed() ? batch.sentNanos : batch.made.nanos())
+              + delayed.waitMillis() * 1_000_000L;
+      batch.operations.forEach(each -> each.excusedUntilNanos = excused);
       if (delayed.isPostponed()) {
         batch.operations.forEach(OpenOperation::setAside);
         batch.waiting.forEach(OpenOperation::setAside);
@@ -343,7 +377,11 @@ public final class Batcher {
     if (batch.sendings == 0 && batch.proposers.size() == 1) {
       return new Outcome.Reason.Late();
     }
-    return own.failureReason(batch.topic.key()).orElseGet(() -> timeoutCause(batch));
+    Outcome.Reason reason =
+        own.failureReason(batch.topic.key()).orElseGet(() -> timeoutCause(batch));
+    return reason instanceof Outcome.Reason.TimedOut
+        ? trips.whySilent(batch.topic.partition())
+        : reason;
   }
 
   private Outcome.Reason timeoutCause(KeyBatch batch) {

@@ -3,6 +3,7 @@ package io.trefoil.core.register.coordinator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -78,6 +79,11 @@ public final class Coordinator {
   /// The number of operations that have no answer yet.
   public int openOperations() {
     return open.size();
+  }
+
+  /// Whether an operation is a program that will wait behind others on its key, which may be long.
+  boolean waitsAtItsKey(Operation operation) {
+    return operation instanceof Operation.Call && batcher.isBusy(operation.key());
   }
 
   int partitionOf(Key key) {
@@ -162,8 +168,8 @@ public final class Coordinator {
   }
 
   /// The outcome of an operation that ends without asking any voter; empty if the operation can
-  /// start. Full disks do not stop a deletion, which frees space, or a call, whose program may not
-  /// write a value at all.
+  /// start. Full disks do not stop a deletion or an expiry, which free space, or a call, whose
+  /// program may not write a value at all.
   private Optional<Outcome> answerAtOnce(Request request, int partition, Now now) {
     if (open.size() >= maxOpen) {
       return Optional.of(new Outcome.NotDone(new Outcome.Reason.Overloaded()));
@@ -195,6 +201,9 @@ public final class Coordinator {
           Operation.Call _,
           Operation.Check _,
           Operation.Transaction _ ->
+          Optional.empty();
+      case Operation.Expire _ when request.ttlMillis() != 0 -> Optional.empty();
+      case Operation.Put put when put.key().text().startsWith(HiddenKeys.CURSORS) ->
           Optional.empty();
       case Operation.Change _ ->
           Optional.of(trips.live().tooManyFull(trips.voters(partition)))

@@ -29,6 +29,10 @@ public final class OpenOperation {
   /// proposer's slow lane, for a lock, or for the last voters after it has been chosen.
   private BooleanSupplier isSetAside = () -> false;
 
+  /// Until when a proposer has asked for patience, on the monotonic clock: it waits for a lock, or
+  /// transfers a large value.
+  public long excusedUntilNanos = Long.MIN_VALUE;
+
   /// The proposer's answer to the batch that applied the change; null before that.
   RegisterMessage.Applied applied;
 

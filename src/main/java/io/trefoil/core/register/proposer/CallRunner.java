@@ -57,7 +57,7 @@ final class CallRunner {
         && !update.equals(runAt(EARLIEST_MILLIS, call, current))) {
       return Optional.of(new Update.Impossible(Cause.TIME_UNKNOWN));
     }
-    return update.map(made -> limited(made, maxReplyBytes));
+    return update.map(made -> limited(made, current, maxReplyBytes));
   }
 
   private Optional<Update> runAt(long wallMillis, Operation.Call call, Optional<Record> current) {
@@ -89,15 +89,16 @@ final class CallRunner {
         : update;
   }
 
-  private Update limited(Update update, int maxReplyBytes) {
+  private Update limited(Update update, Optional<Record> current, int maxReplyBytes) {
     if (update.replyBytes() > maxReplyBytes) {
       return new Update.Impossible(Cause.REPLY_TOO_LARGE);
     }
-    if (update instanceof Update.To(var value, _, _) && value.isPresent()) {
+    if (update instanceof Update.To(var value, long expiry, _) && value.isPresent()) {
       if (value.get().bytes().length > Value.MAX_BYTES) {
         return new Update.Impossible(Cause.TOO_LARGE);
       }
-      if (!context.trips().live().tooManyFull(voters).isEmpty()) {
+      if (!context.trips().live().tooManyFull(voters).isEmpty()
+          && current.filter(before -> before.isFreedBy(value, expiry)).isEmpty()) {
         return new Update.Impossible(Cause.DISK_FULL);
       }
     }

@@ -236,6 +236,10 @@ final class Evaluation {
   /// The write has a version that its lock reserved. That version is too low only if a [#repair]
   /// has restored another record under the lock, after a forced recovery.
   private void writeDecided(Record decided) {
+    if (decided.isExpiryTombstone() && decided.version().equals(record.version())) {
+      record = record.expired();
+      return;
+    }
     boolean isLater = decided.version().compareTo(record.version()) > 0;
     write(
         isLater ? decided.version() : nextVersion(record),

@@ -70,7 +70,11 @@ final class IdempotentOutcomes {
     outcomes.merge(
         outcome.idempotency(),
         outcome,
-        (one, other) -> other.untilMillis() > one.untilMillis() ? other : one);
+        (one, other) ->
+            other.untilMillis() > one.untilMillis()
+                    || other.untilMillis() == one.untilMillis() && one.isWithheld()
+                ? other
+                : one);
   }
 
   /// The result for a request whose Idempotency-Key was used before: the stored result if it is the

@@ -21,7 +21,8 @@ import java.util.SequencedSet;
 ///
 /// Most locks are gone within milliseconds, and cost no message. The coordinator of an older lock
 /// is asked regularly whether its transaction is still running. If it says no, or is silent for
-/// half a second, the lock is *abandoned*. That may be a mistake, which costs the transaction a
+/// half a second, the lock is *abandoned*. So is a lock that others wait for while its transaction
+/// makes no progress ([Rule#ABORT_STALLED]). That may be a mistake, which costs the transaction a
 /// retry.
 ///
 /// Deadlocks are prevented by wound-wait (Rosenkrantz, Stearns and Lewis, 1978): a younger
@@ -29,14 +30,17 @@ import java.util.SequencedSet;
 public final class LockMonitor {
   static final Duration TICK = Duration.ofMillis(100);
   static final int MAX_SILENT_TICKS = 5;
+
+  /// A step of a transaction may take this many of the timeouts for a round trip to a quorum.
+  private static final int TIMEOUTS_PER_STEP = 4;
+
   private static final int MAX_GIVEN_UP = 256;
 
   private final ProposerContext context;
   private final Map<Key, Watched> watched = new LinkedHashMap<>();
 
-  /// The transactions that were asked at the last tick, and whether each is running, if it has
-  /// answered.
-  private Map<TransactionId, Optional<Boolean>> answers = new LinkedHashMap<>();
+  /// The transactions that were asked at the last tick, and the answers so far.
+  private Map<TransactionId, Optional<RegisterMessage.Heartbeat>> answers = new LinkedHashMap<>();
 
   /// The latest transactions that were given up. Their other locks are often found later, a few at
   /// a time, and need not wait again.
@@ -49,6 +53,8 @@ public final class LockMonitor {
     final LockId primary;
     final TransactionId owner;
     int silentTicks;
+    boolean isAwaited;
+    long stalledMillis;
 
     Watched(Key key, KeyLock lock) {
       this.id = new LockId(key, lock.version());
@@ -73,6 +79,7 @@ public final class LockMonitor {
       watched.put(key, new Watched(key, lock));
       tickSoon(turn);
     }
+    watched.get(key).isAwaited |= !round.postponed().isEmpty();
     if (context.rules().contains(Rule.WOUND_YOUNGER) && holdsUpOlder(lock, round.postponed())) {
       inquire(lock.owner(), true, turn);
     }
@@ -87,7 +94,7 @@ public final class LockMonitor {
 
   /// Handles the answer of a transaction's coordinator.
   public void heard(RegisterMessage.Heartbeat heartbeat) {
-    answers.replace(heartbeat.transaction(), Optional.of(heartbeat.isRunning()));
+    answers.replace(heartbeat.transaction(), Optional.of(heartbeat));
   }
 
   /// Handles [RegisterAlarm.InquiriesDue].
@@ -95,12 +102,16 @@ public final class LockMonitor {
   /// @return the abandoned locks by their primary lock. They are no longer watched
   public Map<LockId, List<LockId>> tick(RegisterTurn turn) {
     Map<LockId, List<LockId>> abandoned = new LinkedHashMap<>();
-    Map<TransactionId, Optional<Boolean>> asked = new LinkedHashMap<>();
+    Map<TransactionId, Optional<RegisterMessage.Heartbeat>> asked = new LinkedHashMap<>();
     for (Watched lock : List.copyOf(watched.values())) {
-      Optional<Boolean> isRunning = answers.getOrDefault(lock.owner, Optional.empty());
+      var answer = answers.getOrDefault(lock.owner, Optional.empty());
+      Optional<Boolean> isRunning = answer.map(RegisterMessage.Heartbeat::isRunning);
+      lock.stalledMillis =
+          answer.map(RegisterMessage.Heartbeat::stalledMillis).orElse(lock.stalledMillis)
+              + TICK.toMillis();
       boolean isNew = lock.silentTicks == 0;
       lock.silentTicks = isRunning.isPresent() ? 1 : lock.silentTicks + 1;
-      if (!isRunning.orElseGet(() -> mayBeRunning(lock, turn))) {
+      if (!isRunning.orElseGet(() -> mayBeRunning(lock, turn)) || isStalled(lock)) {
         watched.remove(lock.id.key());
         givenUp.addLast(lock.owner);
         abandoned.computeIfAbsent(lock.primary, _ -> new ArrayList<>()).add(lock.id);
@@ -116,6 +127,19 @@ public final class LockMonitor {
     isTicking = false;
     tickSoon(turn);
     return abandoned;
+  }
+
+  /// The limit follows the speed of the key's quorum as this node sees it. So it grows if all nodes
+  /// are overloaded or far apart, but not if only the coordinator is slow.
+  private boolean isStalled(Watched lock) {
+    if (!lock.isAwaited
+        || lock.stalledMillis < MAX_SILENT_TICKS * TICK.toMillis()
+        || !context.rules().contains(Rule.ABORT_STALLED)) {
+      return false;
+    }
+    long timeoutNanos =
+        context.trips().quorumTimeoutNanos(context.directory().partitionOf(lock.id.key()));
+    return lock.stalledMillis >= TIMEOUTS_PER_STEP * timeoutNanos / 1_000_000;
   }
 
   /// An overloaded coordinator answers late. Aborting its transactions would only add to its load.

@@ -1,5 +1,7 @@
 package io.trefoil.core.register.protocol;
 
+import io.trefoil.core.operation.Operation;
+
 /// How many operations of its clients a node works on at once.
 ///
 /// @param minSlots the lower bound of the adaptive limit, at which a node also starts. A small
@@ -31,5 +33,13 @@ public record AdmissionSettings(int minSlots, int maxSlots, int maxOpen) {
   /// A limit that does not adapt.
   public static AdmissionSettings fixed(int slots, int maxOpen) {
     return new AdmissionSettings(slots, slots, maxOpen);
+  }
+
+  /// The memory for the values that transactions fetch, in bytes: a quarter of that of the slots,
+  /// but enough for the largest transaction.
+  public long transactionBytes() {
+    return Math.max(
+        2L * Operation.Transaction.MAX_READ_BYTES,
+        (long) Math.min(maxSlots, MAX_SLOTS) * HEAP_PER_SLOT / 4);
   }
 }

@@ -209,7 +209,10 @@ public sealed interface RegisterMessage {
   record Inquire(TransactionId transaction, boolean mustYield) implements RegisterMessage {}
 
   /// Answers [Inquire].
-  record Heartbeat(TransactionId transaction, boolean isRunning) implements RegisterMessage {}
+  ///
+  /// @param stalledMillis for how long the transaction has not advanced, without a good reason
+  record Heartbeat(TransactionId transaction, boolean isRunning, long stalledMillis)
+      implements RegisterMessage {}
 
   /// Tells a voter how widely the listed ballots have been accepted. It is neither answered nor
   /// repeated. If it is lost, the keys stay pending until they are repaired.

@@ -81,6 +81,11 @@ public final class LiveVoters {
     return Quorum.isMet(voters, others) ? List.of() : full;
   }
 
+  /// Whether the disk of some voter is full.
+  boolean isAnyFull(ReplicaSet voters) {
+    return voters.all().stream().anyMatch(isFull);
+  }
+
   /// Whether a node is alive.
   public boolean contains(NodeId node) {
     return directory.isReachable(node);

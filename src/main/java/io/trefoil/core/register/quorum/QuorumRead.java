@@ -18,6 +18,9 @@ import java.util.Optional;
 /// write was acknowledged before the read began, because the quorum of such a write would share a
 /// voter with ours, and that voter would have reported the later ballot.
 ///
+/// A voter with a full disk misses writes, and may be unable to store them later. So beside such a
+/// voter, it is enough that the voter with the highest ballot knows that this was chosen.
+///
 /// At first only the nearest quorum is asked, and only its first voter sends the record; the others
 /// send their ballots. The remaining voters are asked if these disagree or are late (decision
 /// 0047).
@@ -45,12 +48,14 @@ public abstract class QuorumRead extends RoundTrip {
 
   @Override
   protected Ask question(RoundId roundId, KeyLocation location) {
-    return new Read(roundId, location, kind, false);
+    return new Read(roundId, location, kind, false, trips.live().isAnyFull(tally.voters()));
   }
 
   @Override
   protected final Ask shortQuestion(Ask question) {
-    return new Read(question.roundId(), question.location(), kind, true);
+    return ((Read) question).asksIfChosen()
+        ? question
+        : new Read(question.roundId(), question.location(), kind, true);
   }
 
   @Override
@@ -71,7 +76,8 @@ public abstract class QuorumRead extends RoundTrip {
     // answered. That does not mean that the key is absent, so we ask the others for the record
     // (LargeValuesTest.ballotsOfAQuorumDoNotSayThatTheKeyIsAbsent).
     boolean isChosen =
-        tally.isChosen(highest) && (newest.isPresent() || highest.equals(Ballot.ZERO));
+        (tally.isChosen(highest) || tally.isReportedChosen(highest))
+            && (newest.isPresent() || highest.equals(Ballot.ZERO));
     if (isChosen
         && newest
             .filter(record -> record.isExpiredAt(wallMillis) || trips.mustWaitFor(record))

@@ -8,6 +8,7 @@ import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Reason.NotReady;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -107,6 +108,20 @@ public final class RoundTrips {
   /// or within its usual timeout.
   public boolean isAnswering(NodeId voter, long sinceNanos, Now now) {
     return windows.isAnswering(voter, sinceNanos, now.nanos());
+  }
+
+  /// The time within which the nearest quorum of a partition normally answers, in nanoseconds.
+  public long quorumTimeoutNanos(int partition) {
+    return live.nearestQuorumOf(voters(partition)).stream()
+        .mapToLong(answerTimes::timeoutNanos)
+        .max()
+        .orElseThrow();
+  }
+
+  /// Why a live quorum has not accepted a proposal in time: its full disks, if it needs them.
+  public Outcome.Reason whySilent(int partition) {
+    List<NodeId> full = live.tooManyFull(voters(partition));
+    return full.isEmpty() ? new Outcome.Reason.TimedOut() : new Outcome.Reason.DiskFull(full);
   }
 
   /// How long each voter takes to answer.

@@ -1,6 +1,7 @@
 package io.trefoil.core.register.replica;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
@@ -33,9 +34,9 @@ import java.util.function.BiConsumer;
 /// A row repeats a result that has already been chosen. So rows need no Paxos round, and each voter
 /// removes its expired rows on its own.
 public final class IdempotencyTable {
-  /// The outcome of a transaction can be large. A request for more than this gets no answer,
-  /// because the answer would fit neither a packet nor the heap.
-  private static final int MAX_RECALLED_BYTES = 4 << 20;
+  /// The outcome of a transaction can be large. Beyond this size, an answer
+  /// [withholds][StoredOutcome#withheld] them, and the transactions take several attempts.
+  private static final int MAX_RECALLED_BYTES = 256 << 10;
 
   private final ReplicaTable replicaTable;
   private final RegisterStore store;
@@ -97,10 +98,14 @@ public final class IdempotencyTable {
       withRow(
           rowOf(recall, idempotency),
           (entry, later) -> {
-            if (StoredOutcome.replyBytes(found) <= MAX_RECALLED_BYTES) {
-              found.addAll(entry.latest.dedupState().outcomes());
-              countdown.done(later);
+            boolean isFull = StoredOutcome.replyBytes(found) > MAX_RECALLED_BYTES;
+            for (StoredOutcome each : entry.latest.dedupState().outcomes()) {
+              found.add(
+                  isFull && each.result() instanceof ChangeResult.Transacted
+                      ? each.withheld()
+                      : each);
             }
+            countdown.done(later);
           },
           turn);
     }

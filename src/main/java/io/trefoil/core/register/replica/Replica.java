@@ -4,6 +4,7 @@ import static io.trefoil.core.register.replica.AnnouncedOperations.announceChang
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
@@ -40,6 +41,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.TombstoneCollector.Tombstone;
+import io.trefoil.core.ring.Quorum;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -89,6 +91,9 @@ public final class Replica {
   /// from the wall clock, which may have been corrected since.
   private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
+  /// An exhausted disk takes 8 MB of values in a second at most.
+  private static final long EXHAUSTED_NANOS_PER_BYTE = 125;
+
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final Set<Rule> rules;
@@ -109,7 +114,8 @@ public final class Replica {
   private final Retention retention;
   private final IdempotencyTable idempotencyTable;
   private final DisplacedValues displaced;
-  private boolean refusesValues;
+  private long nextValueNanos = Long.MIN_VALUE;
+  private Notice.DiskMeasured disk = new Notice.DiskMeasured(0, false);
 
   public Replica(
       ClusterDirectory directory,
@@ -224,11 +230,27 @@ public final class Replica {
         && !store.isBehind();
   }
 
-  /// Sets whether the disk is too full to store new values. While it is, requests to accept a new
+  /// Sets how full the disk is. While it [refuses values][#refusesValues], requests to accept a new
   /// value get no answer, as if they were lost. Tombstones and expired values are still accepted,
   /// because they lead to free space.
-  public void refuseValues(boolean isExhausted) {
-    refusesValues = isExhausted;
+  public void diskMeasured(Notice.DiskMeasured measured) {
+    disk = measured;
+  }
+
+  /// If no quorum has space, coordinators refuse new values. What still arrives then is needed to
+  /// read or delete a key, or makes room. So an exhausted disk takes it, unless it is critical. It
+  /// takes them slowly, so that the next measurement comes in time.
+  private boolean refusesValues(int partition, long nanos) {
+    return disk.isCritical()
+        || disk.isExhausted() && nanos < nextValueNanos
+        || disk.isExhausted()
+            && directory
+                .replicaSet(partition)
+                .filter(
+                    set ->
+                        Quorum.isMet(
+                            set, set.where(n -> directory.isReachable(n) && !directory.isFull(n))))
+                .isPresent();
   }
 
   /// Handles a proposer's report that a quorum or all voters hold certain ballots. A key that all
@@ -529,10 +551,15 @@ public final class Replica {
             || !held.version().equals(record.version())
             || held.value().isPresent() != record.value().isPresent();
     long wallMillis = clock.wallMillis(turn.now());
-    if (refusesValues && isChange && held.lock().isEmpty() && record.visibleAt(wallMillis)
+    if (refusesValues(entry.partition, turn.nanos())
+            && isChange
+            && held.lock().isEmpty()
+            && record.visibleAt(wallMillis)
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
+    nextValueNanos =
+        Math.max(nextValueNanos, turn.nanos() + record.valueBytes() * EXHAUSTED_NANOS_PER_BYTE);
     DedupState known = entry.latest.dedupState();
     retention.learn(entry.key, known, proposal.dedupState(), turn.now());
     pending.add(entry.partition, entry.key, proposal, turn.now());

@@ -10,6 +10,7 @@ import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.TransactionStep;
@@ -49,6 +50,7 @@ final class Attempt {
   private final Consumer<RegisterTurn> ended;
   private final Predicate<Collection<Key>> claim;
   private final Decision decision;
+  private final FetchBudget.Hold memory;
 
   /// The transactions that have not run yet.
   private final Queue<OpenTransaction> undecided;
@@ -69,6 +71,12 @@ final class Attempt {
   /// The five steps above are one task, and each release after [#giveUp] is another.
   private int openTasks = 1;
 
+  /// When the last step has ended, on the monotonic clock.
+  private long advancedNanos;
+
+  /// The time that each further step may need for the transfer of the writes.
+  private long transferNanos;
+
   /// @param claim adds keys to the group, unless another attempt of this node has one of them
   /// @param ended runs when no step is under way any more
   Attempt(
@@ -84,13 +92,16 @@ final class Attempt {
     this.group = group;
     this.ended = ended;
     this.decision = new Decision(steps.context);
+    this.memory = steps.memory.new Hold();
     this.trace = group.members.getFirst().operation.topic.client();
   }
 
   void begin(RegisterTurn turn) {
+    advanced(turn);
     Key first = group.keys.first();
     var others =
-        new FanOut<>(group.keys.tailSet(first, false), () -> isLocking, this::lock, this::decide);
+        new FanOut<>(group.keys.tailSet(first, false), () -> isLocking, this::lock, this::decide)
+            .within(steps.memory);
     lock(first, others::run, turn);
   }
 
@@ -106,6 +117,7 @@ final class Attempt {
             topic,
             (step, later) -> {
               lockRequests.remove(step);
+              advanced(later);
               locked(key, step, later);
               done.accept(later);
             },
@@ -130,16 +142,16 @@ final class Attempt {
     Record record = step.record().orElseThrow();
     decision.read(key, group.needsValue(key) ? record : record.withoutContent(), step.recalled());
     if (decision.readBytes() > Operation.Transaction.MAX_READ_BYTES) {
-      readTooMuch(turn);
+      readTooMuch(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE), turn);
+    } else if (!memory.resize(decision.heldBytes())) {
+      readTooMuch(new Outcome.NotDone(new Outcome.Reason.Overloaded()), turn);
     }
   }
 
-  private void readTooMuch(RegisterTurn turn) {
+  /// A single transaction ends with `outcome`. The members of a group try again, each alone.
+  private void readTooMuch(Outcome outcome, RegisterTurn turn) {
     if (group.members.size() == 1) {
-      group
-          .members
-          .getFirst()
-          .answer(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE), turn);
+      group.members.getFirst().answer(outcome, turn);
     }
     group.members.forEach(each -> each.runsAlone = true);
     giveUp(turn);
@@ -157,12 +169,14 @@ final class Attempt {
     commit(turn);
   }
 
-  /// A second run sees the same time and the same locked records, so it asks for the same keys.
+  /// A second run sees the same time and, unless one has expired, the same locked records. So it
+  /// asks for the same keys.
   private void run(OpenTransaction transaction, long wallMillis, RegisterTurn turn) {
     if (!isLocking || transaction.isAnswered()) {
       decide(turn);
       return;
     }
+    decision.expire(turn.now());
     new FunctionRun(
             steps,
             transaction,
@@ -182,17 +196,23 @@ final class Attempt {
                 () -> isLocking,
                 this::lock,
                 later -> run(transaction, result.workspace().wallMillis(), later))
+            .within(steps.memory)
             .run(turn);
         return;
       }
     } else if (isLocking) {
       decision.add(transaction, result, turn);
+      if (!memory.resize(decision.heldBytes())) {
+        readTooMuch(new Outcome.NotDone(new Outcome.Reason.Overloaded()), turn);
+      }
     }
     decide(turn);
   }
 
   /// Even results without a write need the commit, which proves that the locks were held. If no
-  /// other key is written, the release of the primary lock serves as the commit.
+  /// other key is written, the release of the primary lock serves as the commit. But not for
+  /// several clients: if the timeout of one ended the wait, nothing would tell the others what
+  /// happened.
   private void commit(RegisterTurn turn) {
     Check.that(!mayBeCommitted, "an attempt commits once");
     Check.that(lockRequests.isEmpty(), "all lock requests end before the commit");
@@ -209,7 +229,11 @@ final class Attempt {
     List<DecidedWrite> writes =
         locks.stream().map(decision::writeOf).filter(DecidedWrite::hasEffect).toList();
     List<DecidedWrite> stored =
-        writes.stream().allMatch(write -> write.lock().equals(primary)) ? List.of() : writes;
+        !decision.isShared() && writes.stream().allMatch(write -> write.lock().equals(primary))
+            ? List.of()
+            : writes;
+    advanced(turn);
+    transferNanos = Value.transferMillis(DecidedWrite.bytesOf(writes)) * 1_000_000;
     TransactionStep commit =
         stored.isEmpty()
             ? new TransactionStep.Release(decision.writeOf(primary))
@@ -223,6 +247,8 @@ final class Attempt {
 
   private void commitEnded(
       TransactionSteps.Step commit, List<DecidedWrite> stored, RegisterTurn turn) {
+    advanced(turn);
+    commit.failure().ifPresent(_ -> decision.late());
     if (commit.isDone()) {
       committed(commit, stored, turn);
     } else if (commit.outcome() instanceof Outcome.Unknown(var reason)) {
@@ -254,7 +280,7 @@ final class Attempt {
       TransactionSteps.Step proof, List<DecidedWrite> stored, RegisterTurn turn) {
     Check.that(mayBeCommitted, "clients get their results only after a commit");
     decision.committed(proof.acknowledgements(), turn);
-    steps.complete(locks.getFirst(), stored, locks, this::taskEnded, turn);
+    steps.complete(locks.getFirst(), stored, locks, this::advanced, this::taskEnded, turn);
   }
 
   private void aborted(RegisterTurn turn) {
@@ -279,7 +305,10 @@ final class Attempt {
     Check.that(openTasks > 0, "an attempt that has ended starts no task");
     openTasks++;
     steps.release(
-        locks.stream().map(DecidedWrite::nothing).toList(), (_, later) -> taskEnded(later), turn);
+        locks.stream().map(DecidedWrite::nothing).toList(),
+        this::advanced,
+        (_, later) -> taskEnded(later),
+        turn);
     locks.clear();
   }
 
@@ -287,8 +316,23 @@ final class Attempt {
     Check.that(openTasks > 0, "each task of an attempt ends once");
     if (--openTasks == 0) {
       Check.that(mayBeCommitted || locks.isEmpty(), "an aborted attempt releases all its locks");
+      memory.resize(0);
       ended.accept(turn);
     }
+  }
+
+  private void advanced(RegisterTurn turn) {
+    advancedNanos = turn.nanos();
+  }
+
+  /// For how long no step has ended. Waiting for another transaction, for the slow lane, or for the
+  /// transfer of large values does not count.
+  long stalledMillis(RegisterTurn turn) {
+    long since = isLocking && lockRequests.isEmpty() ? turn.nanos() : advancedNanos + transferNanos;
+    for (TransactionSteps.Step step : lockRequests) {
+      since = Math.max(since, step.excusedUntilNanos());
+    }
+    return Math.max(0, turn.nanos() - since) / 1_000_000;
   }
 
   /// Whether it waits for another transaction, and holds no large values meanwhile.

@@ -67,10 +67,12 @@ final class ConsistentRead {
   void begin(RegisterTurn turn) {
     Check.that(!transaction.function.mayWrite(), "a transaction that may write takes locks");
     passes++;
+    records.clear();
     unchangedKeys = 0;
     bytes = 0;
     FanOut.Task<Key> read = (key, done, next) -> new KeyRead(key, done).ask(next);
     new FanOut<>(transaction.keys(), () -> !transaction.isAnswered(), read, this::passEnded)
+        .within(steps.memory)
         .run(turn);
   }
 
@@ -78,7 +80,7 @@ final class ConsistentRead {
     if (transaction.isAnswered()) {
       return;
     }
-    if (unchangedKeys == transaction.keys().size()) {
+    if (unchangedKeys == transaction.keys().size() && !isTornByExpiry()) {
       Check.that(records.size() == unchangedKeys, "the last pass has confirmed every record");
       new FunctionRun(
               steps,
@@ -90,6 +92,13 @@ final class ConsistentRead {
     } else {
       tryAgain(turn);
     }
+  }
+
+  /// Whether a value was read although one with the same or a later expiry has ended. The clock of
+  /// a proposer may be slightly ahead of ours.
+  private boolean isTornByExpiry() {
+    long millis = Decision.latestExpiry(records.values());
+    return records.values().stream().anyMatch(record -> record.isExpiredAt(millis));
   }
 
   private void hasRun(FunctionRun.Result run, RegisterTurn turn) {
@@ -104,6 +113,8 @@ final class ConsistentRead {
     if (passes < MAX_PASSES) {
       begin(turn);
     } else {
+      records.clear();
+      transaction.memory.resize(0);
       takeLocks.accept(turn);
     }
   }
@@ -139,10 +150,17 @@ final class ConsistentRead {
               .newestRecord()
               .map(whole -> transaction.function.needsValue(key) ? whole : whole.withoutContent())
               .orElse(Record.tombstone(Version.NONE));
-      records.put(key, kept);
+
       bytes += kept.valueBytes();
       if (bytes > Operation.Transaction.MAX_READ_BYTES) {
         transaction.answer(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE), turn);
+      } else if (transaction.isAnswered() || !transaction.memory.resize(bytes)) {
+        transaction.fail(new Outcome.Reason.Overloaded(), turn);
+      } else {
+        records.put(key, kept);
+      }
+      if (transaction.isAnswered()) {
+        records.clear();
       }
       steps.later(done);
     }

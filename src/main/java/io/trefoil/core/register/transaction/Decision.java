@@ -1,6 +1,8 @@
 package io.trefoil.core.register.transaction;
 
+import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
@@ -18,6 +20,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrips;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,6 +45,7 @@ final class Decision {
   private final Map<Key, List<StoredOutcome>> remembered = new LinkedHashMap<>();
   private final Map<OpenTransaction, ChangeResult> results = new LinkedHashMap<>();
   private int readBytes;
+  private int recalledBytes;
   private long storedBytes;
 
   Decision(ProposerContext context) {
@@ -55,11 +59,45 @@ final class Decision {
     records.put(key, record);
     recalled.put(key, outcomes);
     readBytes += record.valueBytes();
+    recalledBytes += StoredOutcome.replyBytes(outcomes);
   }
 
   /// The size of the values that were read, in bytes.
   int readBytes() {
     return readBytes;
+  }
+
+  /// The size of all values, writes and results that are kept here, in bytes.
+  long heldBytes() {
+    return storedBytes + readBytes + recalledBytes;
+  }
+
+  /// Ends the values that have expired since they were locked, so that the next transaction sees
+  /// all keys at one instant ([Rule#EXPIRE_AT_ONE_INSTANT]). Their tombstones are committed like
+  /// writes, so they cannot return. Only an agreed time counts, or one at which a proposer has
+  /// ended a value.
+  void expire(Now now) {
+    long wallMillis = context.clock().wallMillis(now);
+    long proven =
+        Math.min(latestExpiry(records.values()), wallMillis + HybridClock.MAX_AHEAD_MILLIS);
+    long instant = context.trips().lacksTime(now) ? proven : Math.max(proven, wallMillis);
+    for (Map.Entry<Key, Record> each : records.entrySet()) {
+      Record record = each.getValue();
+      if (record.isExpiredAt(instant) && context.rules().contains(Rule.EXPIRE_AT_ONE_INSTANT)) {
+        each.setValue(record.expired().withLock(record.lock()));
+        written.add(each.getKey());
+      }
+    }
+  }
+
+  /// The latest time at which one of these records has expired, in milliseconds since 1970; 0 if
+  /// none has.
+  static long latestExpiry(Collection<Record> records) {
+    long latest = 0;
+    for (Record record : records) {
+      latest = record.isExpiryTombstone() ? Math.max(latest, record.expiresAtMillis()) : latest;
+    }
+    return latest;
   }
 
   /// The records after the transactions that have been added.
@@ -72,7 +110,25 @@ final class Decision {
     if (context.trips().isTooLate(transaction.operation.deadline(), turn.now())) {
       transaction.fail(new Outcome.Reason.TimedOut(), turn);
     }
-    return !transaction.isAnswered() && !replay(transaction);
+    return !transaction.isAnswered() && !wouldHurry(transaction) && !replay(transaction);
+  }
+
+  /// Whether a transaction would shorten the time for the commit of one that has already lost a
+  /// commit in that way. It is then left for the next attempt.
+  private boolean wouldHurry(OpenTransaction next) {
+    long nanos = next.operation.deadline().nanos();
+    return results.keySet().stream()
+        .anyMatch(each -> each.hasMissedCommit && nanos < each.operation.deadline().nanos());
+  }
+
+  /// Whether the clients of several transactions wait for the commit.
+  boolean isShared() {
+    return results.size() > 1;
+  }
+
+  /// Notes that the commit has not ended by its deadline.
+  void late() {
+    results.keySet().forEach(each -> each.hasMissedCommit = true);
   }
 
   /// Adds a transaction that has run on the [#records]. If its writes do not fit into the decision
@@ -92,17 +148,20 @@ final class Decision {
   }
 
   /// Takes the stored result if the transaction's Idempotency-Key was used before, perhaps in this
-  /// very attempt.
+  /// very attempt. If that result was [withheld][StoredOutcome#withheld], the next attempt asks
+  /// again.
   private boolean replay(OpenTransaction transaction) {
     Key key = transaction.function.key();
     Optional<StoredOutcome> before =
         Stream.concat(recalled.get(key).stream(), remembered.getOrDefault(key, List.of()).stream())
             .filter(each -> each.idempotency() == transaction.idempotency())
             .findFirst();
-    before.ifPresent(
-        found ->
-            results.put(
-                transaction, found.replayFor(Fingerprint.of(transaction.operation.request))));
+    before
+        .filter(found -> !found.isWithheld())
+        .ifPresent(
+            found ->
+                results.put(
+                    transaction, found.replayFor(Fingerprint.of(transaction.operation.request))));
     return before.isPresent();
   }
 
@@ -118,7 +177,8 @@ final class Decision {
       }
       List<NodeId> full =
           trips.live().tooManyFull(trips.voters(context.directory().partitionOf(write.getKey())));
-      if (!full.isEmpty() && write.getValue().value().isPresent()) {
+      if (!full.isEmpty()
+          && !records.get(write.getKey()).isFreedBy(write.getValue().value(), expiry)) {
         return Optional.of(new Outcome.Reason.DiskFull(full));
       }
     }

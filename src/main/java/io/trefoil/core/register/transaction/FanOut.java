@@ -5,6 +5,7 @@ import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -21,6 +22,7 @@ final class FanOut<T> {
   private final Task<T> task;
   private final Consumer<RegisterTurn> ended;
   private int running;
+  private Optional<FetchBudget> budget = Optional.empty();
 
   /// @param isWanted once this is false, no further task begins
   /// @param ended runs when all tasks that have begun are done
@@ -32,8 +34,18 @@ final class FanOut<T> {
     this.ended = ended;
   }
 
+  /// Makes each task beyond the first wait for room for the value that it fetches, or for the end
+  /// of another task.
+  FanOut<T> within(FetchBudget memory) {
+    budget = Optional.of(memory);
+    return this;
+  }
+
   void run(RegisterTurn turn) {
-    while (running < Coordinator.KEYS_AT_ONCE && items.hasNext() && isWanted.getAsBoolean()) {
+    while (running < Coordinator.KEYS_AT_ONCE
+        && items.hasNext()
+        && isWanted.getAsBoolean()
+        && (running == 0 || budget.map(FetchBudget::reserve).orElse(true))) {
       int begun = ++running;
       task.begin(items.next(), this::done, turn);
       Check.that(running == begun, "a task does not end while it begins");
@@ -45,7 +57,9 @@ final class FanOut<T> {
 
   private void done(RegisterTurn turn) {
     Check.that(running > 0, "each task ends once");
-    running--;
+    if (--running > 0) {
+      budget.ifPresent(FetchBudget::unreserve);
+    }
     run(turn);
   }
 }

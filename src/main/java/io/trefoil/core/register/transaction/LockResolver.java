@@ -42,7 +42,7 @@ public final class LockResolver {
     if (abort.failure().isPresent()) {
       ended.accept(turn);
     } else {
-      steps.complete(primary, abort.decisionOf(primary), locks, ended, turn);
+      steps.complete(primary, abort.decisionOf(primary), locks, _ -> {}, ended, turn);
     }
   }
 }

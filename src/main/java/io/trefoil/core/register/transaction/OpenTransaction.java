@@ -25,11 +25,23 @@ final class OpenTransaction {
   /// Set when a group with this transaction has read too much.
   boolean runsAlone;
 
+  /// Set when a commit with this transaction has come too late.
+  boolean hasMissedCommit;
+
+  /// For the values that it reads without locks.
+  final FetchBudget.Hold memory;
+
   private final LongConsumer answered;
   private SortedSet<Key> keys;
 
   /// @param answered receives the number when the client has its outcome
-  OpenTransaction(long number, long sinceMillis, OpenOperation operation, LongConsumer answered) {
+  OpenTransaction(
+      long number,
+      long sinceMillis,
+      OpenOperation operation,
+      FetchBudget.Hold memory,
+      LongConsumer answered) {
+    this.memory = memory;
     this.number = number;
     this.sinceMillis = sinceMillis;
     this.operation = operation;
@@ -80,6 +92,7 @@ final class OpenTransaction {
 
   private void ended(RegisterTurn turn) {
     turn.cancel(new RegisterAlarm.TransactionDue(number));
+    memory.resize(0);
     answered.accept(number);
   }
 }

@@ -57,6 +57,7 @@ public final class TransactionScheduler {
             context.clock().number(),
             context.clock().wallMillis(turn.now()),
             operation,
+            steps.memory.new Hold(),
             open::remove);
     open.put(transaction.number, transaction);
     turn.wakeAt(new RegisterAlarm.TransactionDue(transaction.number), operation.deadline().nanos());
@@ -163,7 +164,7 @@ public final class TransactionScheduler {
     Outcome.Reason otherwise =
         transaction.operation.isSetAside()
             ? new Outcome.Reason.Locked()
-            : new Outcome.Reason.TimedOut();
+            : context.trips().whySilent(transaction.operation.topic.partition());
     transaction.fail(steps.missingQuorum(transaction.keys()).orElse(otherwise), turn);
     if (waiting.remove(number) != null) {
       startWaiting(turn);
@@ -174,7 +175,12 @@ public final class TransactionScheduler {
   public void inquired(Peer from, RegisterMessage.Inquire inquiry, RegisterTurn turn) {
     Attempt attempt = attempts.get(inquiry.transaction());
     if (!inquiry.mustYield()) {
-      turn.send(from, new RegisterMessage.Heartbeat(inquiry.transaction(), attempt != null));
+      turn.send(
+          from,
+          new RegisterMessage.Heartbeat(
+              inquiry.transaction(),
+              attempt != null,
+              attempt == null ? 0 : attempt.stalledMillis(turn)));
     }
     if (attempt != null && (inquiry.mustYield() || attempt.isHopeless())) {
       attempt.giveUp(turn);

@@ -43,6 +43,7 @@ public final class TransactionSteps {
 
   final ProposerContext context;
   final SlowLane slowLane;
+  final FetchBudget memory;
   private final Coordinator coordinator;
   private final Queue<Consumer<RegisterTurn>> ready = new ArrayDeque<>();
 
@@ -88,13 +89,21 @@ public final class TransactionSteps {
       return operation.applied().orElseThrow().acknowledgements();
     }
 
+    /// Until when its proposer has given a reason for the delay, on the monotonic clock.
+    long excusedUntilNanos() {
+      return operation.excusedUntilNanos;
+    }
+
     /// Whether it has been waiting for another transaction for a while.
     boolean isHeldUp() {
       return !operation.isAnswered() && operation.isSetAside();
     }
   }
 
-  public TransactionSteps(ProposerContext context, Coordinator coordinator, SlowLane slowLane) {
+  /// @param fetchBytes the capacity of the [FetchBudget]
+  public TransactionSteps(
+      ProposerContext context, Coordinator coordinator, SlowLane slowLane, long fetchBytes) {
+    this.memory = new FetchBudget(fetchBytes);
     this.slowLane = slowLane;
     this.context = context;
     this.coordinator = coordinator;
@@ -161,6 +170,7 @@ public final class TransactionSteps {
       LockId primary,
       List<DecidedWrite> decision,
       Collection<LockId> locks,
+      Consumer<RegisterTurn> advanced,
       Consumer<RegisterTurn> ended,
       RegisterTurn turn) {
     Map<LockId, DecidedWrite> writes = new LinkedHashMap<>();
@@ -170,10 +180,12 @@ public final class TransactionSteps {
         Objects.requireNonNullElse(writes.remove(primary), DecidedWrite.nothing(primary));
     release(
         writes.values(),
+        advanced,
         (areAnswered, later) -> {
           boolean mayForget = areAnswered || !context.rules().contains(Rule.RELEASE_PRIMARY_LAST);
           release(
               mayForget && !decision.isEmpty() ? List.of(last) : List.of(),
+              advanced,
               (_, end) -> ended.accept(end),
               later);
         },
@@ -182,9 +194,13 @@ public final class TransactionSteps {
 
   /// Releases locks in any order.
   ///
+  /// @param advanced runs after each release
   /// @param ended learns whether all releases were answered
   void release(
-      Collection<DecidedWrite> writes, BiConsumer<Boolean, RegisterTurn> ended, RegisterTurn turn) {
+      Collection<DecidedWrite> writes,
+      Consumer<RegisterTurn> advanced,
+      BiConsumer<Boolean, RegisterTurn> ended,
+      RegisterTurn turn) {
     List<Outcome.Reason> failures = new ArrayList<>(0);
     FanOut.Task<DecidedWrite> task =
         (write, done, next) ->
@@ -192,6 +208,7 @@ public final class TransactionSteps {
                 new TransactionStep.Release(write),
                 (step, later) -> {
                   step.failure().ifPresent(failures::add);
+                  advanced.accept(later);
                   done.accept(later);
                 },
                 next);

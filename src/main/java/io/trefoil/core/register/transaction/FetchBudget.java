@@ -1,0 +1,51 @@
+package io.trefoil.core.register.transaction;
+
+import io.trefoil.core.model.Check;
+import io.trefoil.core.model.Value;
+
+/// The memory for the values that all transactions of a node fetch. Admission cannot provide for
+/// it: a transaction finds further keys while it runs, and gives up its slots while it waits.
+///
+/// The size of a value is unknown until it has arrived. So each transaction may fetch one key at a
+/// time, and needs room for the largest value for each further one. Nothing ever waits for this
+/// budget, because the waiter might hold a lock that the others need.
+final class FetchBudget {
+  private final long maxBytes;
+  private long heldBytes;
+  private long reservedBytes;
+
+  FetchBudget(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  /// Reserves room for one value of unknown size, and tells whether there was any.
+  boolean reserve() {
+    boolean hasRoom = heldBytes + reservedBytes + Value.MAX_BYTES <= maxBytes;
+    reservedBytes += hasRoom ? Value.MAX_BYTES : 0;
+    return hasRoom;
+  }
+
+  void unreserve() {
+    reservedBytes -= Value.MAX_BYTES;
+    Check.that(reservedBytes >= 0, "a reservation ends once");
+  }
+
+  /// The values that one reader or attempt keeps.
+  final class Hold {
+    /// So much is always granted, so that large transactions cannot make small ones fail.
+    private static final int SMALL_BYTES = 16 << 10;
+
+    private long bytes;
+
+    /// Changes the size. If that returns false, nothing has changed, and the holder must give up.
+    boolean resize(long wanted) {
+      boolean fits =
+          wanted <= Math.max(bytes, SMALL_BYTES) || heldBytes - bytes + wanted <= maxBytes;
+      if (fits) {
+        heldBytes += wanted - bytes;
+        bytes = wanted;
+      }
+      return fits;
+    }
+  }
+}
