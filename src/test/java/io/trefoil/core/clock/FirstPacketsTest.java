@@ -30,7 +30,7 @@ class FirstPacketsTest {
     ownError = HOUR;
     clock.hear(new NodeId(1), 1, new ClockReading(START + 19, nanos(19), 0, 0), at(20));
     hear(1, 0, 18, 21);
-    assertEquals(START + 21, clock.millis(at(21)), 10);
+    assertEquals(21, Math.toIntExact(clock.millis(at(21)) - START), 10.0);
   }
 
   @Test
@@ -48,7 +48,7 @@ class FirstPacketsTest {
     hear(2, 0, 99, 100);
     hear(1, 0, 119, 120);
     assertTrue(clock.isAgreed(at(120)));
-    assertEquals(START + 120, clock.millis(at(120)), 10);
+    assertEquals(120, Math.toIntExact(clock.millis(at(120)) - START), 10.0);
   }
 
   private void hear(int peer, long error, long sent, long arrived) {
