@@ -25,7 +25,10 @@ public record Claim(
     Duration absence,
     NodeMetadata metadata) {
 
-  private static final int FIXED_BYTES = 124;
+  private static final int FIXED_BYTES = 117;
+
+  /// A packet leaves out a responsiveness that has the usual values.
+  private static final int RESPONSIVENESS_BYTES = 7;
 
   /// The most refutations that a member can have made since others last heard of it. Without this
   /// limit a false claim could use up all incarnations, and the member could not refute any more.
@@ -103,6 +106,7 @@ public record Claim(
   /// longest.
   public int encodedBytes() {
     return FIXED_BYTES
+        + (metadata.responsiveness().equals(Responsiveness.USUAL) ? 0 : RESPONSIVENESS_BYTES)
         + utf8Bytes(metadata.name())
         + utf8Bytes(metadata.address().host())
         + utf8Bytes(metadata.zone())
