@@ -8,15 +8,16 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.operation.Source;
-import io.trefoil.resp.server.RespPort;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.HttpPort;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.Authenticator;
+import io.trefoil.service.Caller;
+import io.trefoil.service.KeyService;
 import io.vertx.core.http.ClientAuth;
+import io.vertx.core.net.SocketAddress;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -70,7 +71,9 @@ final class WarmUp {
 
   private final NodeStatus status;
   private final NodeFacade node;
-  private final RespPort resp;
+  private final KeyService keys;
+  private final Caller caller;
+  private final int respPort;
   private final String token;
   private final boolean needsCertificate;
   private final Promptness promptness = new Promptness();
@@ -79,13 +82,17 @@ final class WarmUp {
   WarmUp(
       NodeStatus status,
       NodeFacade node,
-      RespPort resp,
+      KeyService keys,
       Authenticator tokens,
       TrefoilSettings settings) {
     this.status = status;
     this.node = node;
-    this.resp = resp;
+    this.keys = keys;
+    this.respPort = settings.resp().port().orElse(0);
     this.token = tokens.warmUpToken();
+    var origin =
+        new Caller.Origin(SocketAddress.inetSocketAddress(0, "localhost"), () -> "warm-up");
+    this.caller = tokens.withToken(token, origin).orElseThrow();
     this.needsCertificate = settings.security().clientCertificates() == ClientAuth.REQUIRED;
   }
 
@@ -125,8 +132,8 @@ final class WarmUp {
   /// everything behind it is still warmed up.
   private void connect(int number) {
     HttpPort http = NodeLauncher.http();
-    boolean isResp = number % 2 == 1 && resp.port().isPresent();
-    int at = isResp ? resp.port().getAsInt() : http.port();
+    boolean isResp = number % 2 == 1 && respPort != 0;
+    int at = isResp ? respPort : http.port();
     try {
       if (!needsCertificate) {
         try (var port = new OwnPort(http.host(), at, http.hasTls())) {
@@ -193,7 +200,7 @@ final class WarmUp {
             : Request.of(new Operation.Put(key, value, new Condition.Always()))
                 .expiringAfter(TTL_SECONDS * 1_000);
     long began = System.nanoTime();
-    node.execute(request, Source.HOST).await().indefinitely();
+    keys.execute(caller, request).await().indefinitely();
     promptness.answered(isRead ? Kind.READ : Kind.WRITE, System.nanoTime() - began);
   }
 
