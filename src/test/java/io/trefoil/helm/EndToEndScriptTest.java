@@ -154,6 +154,10 @@ class EndToEndScriptTest {
         """
         case "$*" in
           *'get namespace '*) exit 1 ;;
+          *' logs job/e2e-client') echo '64 clients: 100 operations/s, 0 failed' ;;
+          *' patch '* | *' create -f -') cat ;;
+          *' wait '*) ;;
+          *status.ready*) echo 1 ;;
           *' logs '*) echo "Deleting; was read again: the certificate 'CN=e2e-2'" ;;
           *jsonpath*)
             for question; do :; done
@@ -211,15 +215,17 @@ class EndToEndScriptTest {
     List<String> words = new ArrayList<>(List.of("/bin/bash", "helm/e2e.sh"));
     words.addAll(line == null || line.isBlank() ? List.of() : List.of(line.strip().split(" ")));
     Path tools = Files.createDirectories(folder.resolve("tools"));
-    for (String tool : List.of("cat", "date", "dirname", "mktemp", "rm", "sleep")) {
+    for (String tool : List.of("cat", "date", "dirname", "mktemp", "rm", "tee", "grep")) {
       Path link = tools.resolve(tool);
       if (!Files.exists(link)) {
         Files.createSymbolicLink(link, found(tool));
       }
     }
-    // No stand-in reads a certificate.
-    Files.deleteIfExists(tools.resolve("openssl"));
-    Files.createSymbolicLink(tools.resolve("openssl"), found("true"));
+    // No stand-in reads a certificate, or needs time.
+    for (String tool : List.of("openssl", "sleep")) {
+      Files.deleteIfExists(tools.resolve(tool));
+      Files.createSymbolicLink(tools.resolve(tool), found("true"));
+    }
     Path out = folder.resolve("out");
     ProcessBuilder builder =
         new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(out.toFile());

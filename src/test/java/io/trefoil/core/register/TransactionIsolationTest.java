@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.MachineNetwork;
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,22 +43,22 @@ class TransactionIsolationTest extends TransactionScript {
 
   @Test
   void aSlowTransactionThatMakesProgressKeepsItsLocks() {
-    List<Key> keys = IntStream.range(0, 12).mapToObj(i -> new Key("k" + i)).toList();
+    List<Key> keys = IntStream.range(0, 24).mapToObj(i -> new Key("k" + i)).toList();
     Request[] adds =
         Stream.concat(Stream.of(A), keys.stream()).map(key -> add(key, 1)).toArray(Request[]::new);
     List<Key> late = new ArrayList<>(keys);
-    isLost =
+    Predicate<MachineNetwork.Packet<RegisterMessage>> isLate =
         packet ->
             packet.message() instanceof RegisterMessage.Submit batch && late.contains(batch.key())
                 || packet.message() instanceof RegisterMessage.Ask ask
                     && late.contains(ask.location().key());
     long slow = network.ask(3, transaction(adds).within(8_000));
-    network.run(50, connect(ALL));
+    network.run(50, isLate.negate());
     long waiter = network.ask(4, add(A, 1).within(8_000));
     while (!late.isEmpty()) {
       assertNull(network.outcomes.get(waiter));
       late.removeLast();
-      network.run(200, connect(ALL));
+      network.run(80, isLate.negate());
     }
     committed(await(slow, ALL));
   }

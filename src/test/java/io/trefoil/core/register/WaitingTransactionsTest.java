@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -18,6 +19,7 @@ import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -122,8 +124,8 @@ class WaitingTransactionsTest extends TransactionScript {
   void transactionsThatWaitForALockLeaveTheirSlotsToOthers(boolean mayWrite) {
     network.admission = AdmissionSettings.fixed(1, 100);
     network.site(3).start();
-    write(add(A, 0), ALL); // Node 3 learns how soon the proposer answers.
     holdB();
+    write(add(A, 0), ALL); // Node 3 learns how soon the proposer answers.
     for (int i = 0; i < 3; i++) {
       network.ask(3, transaction(mayWrite ? add(B, 1) : get(B)).within(5_000));
     }
@@ -131,8 +133,10 @@ class WaitingTransactionsTest extends TransactionScript {
     write(add(A, 1).within(4_000), ALL);
   }
 
-  /// Node 4 locks B, and keeps the lock because it cannot reach C.
+  /// Node 4 locks B, and keeps the lock because it cannot reach C. It stands for a long
+  /// transaction, so it is not aborted as stalled.
   private void holdB() {
+    network = new RegisterNetwork(NODES, EnumSet.complementOf(EnumSet.of(Rule.ABORT_STALLED)));
     isLost =
         packet ->
             step(Lock.class, C).test(packet)
