@@ -119,9 +119,7 @@ public final class Authenticator {
   /// `ProblemException` that says why the token is refused.
   public Uni<Optional<Caller>> byProvider(
       Uni<SecurityIdentity> answer, String token, Caller.Origin origin) {
-    return answer
-        .onFailure(TokenProblems::isOfUnknownKey)
-        .recoverWithUni(() -> provider.awaitKeys().chain(() -> answer))
+    return IdentityProvider.awaitingKeys(answer)
         .onFailure()
         .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token)))
         .map(

@@ -1,13 +1,12 @@
 package io.trefoil.service;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.quarkus.oidc.TokenIntrospection;
 import io.quarkus.oidc.runtime.TenantConfigBean;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.settings.LiveSetting;
 import io.trefoil.runtime.settings.TrefoilSettings;
-import io.vertx.core.Future;
+import io.trefoil.service.problem.TokenProblems;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
@@ -20,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.Config;
@@ -44,18 +42,17 @@ public final class IdentityProvider {
   /// How often the keys are fetched.
   private static final Duration ROUND = Duration.ofSeconds(15);
 
+  /// A token of an unknown key is tried again for three seconds: the next fetch may begin within
+  /// one.
+  private static final int KEY_RETRIES = 12;
+
+  private static final long KEY_RETRY_MILLIS = 250;
+
   private final Provider<TenantConfigBean> tenants;
   private final List<String> audiences;
   private final String rolePrefix;
   private final AtomicLong rounds = new AtomicLong();
   private volatile boolean hasFailed;
-
-  /// The last fetch that a token with an unknown key has caused, and when it began.
-  @GuardedBy("this")
-  private CompletableFuture<Void> demanded = CompletableFuture.completedFuture(null);
-
-  @GuardedBy("this")
-  private long demandedNanos = System.nanoTime() - ROUND.toNanos();
 
   @Inject
   IdentityProvider(Provider<TenantConfigBean> tenants, TrefoilSettings settings, Config config) {
@@ -76,8 +73,8 @@ public final class IdentityProvider {
 
   /// Quarkus has no method that only fetches the keys. So this asks it to fetch them and verify an
   /// empty token, and ignores that the token is invalid.
-  private CompletableFuture<Void> fetchKeys() {
-    return tenants
+  private void fetchKeys() {
+    tenants
         .get()
         .getDefaultTenant()
         .initialize()
@@ -87,26 +84,23 @@ public final class IdentityProvider {
         .fail()
         .onFailure(InvalidJwtException.class)
         .recoverWithNull()
-        .invoke(this::fetched)
-        .onFailure()
-        .invoke(this::notFetched)
-        .onFailure()
-        .recoverWithNull()
-        .replaceWithVoid()
-        .subscribeAsCompletionStage();
+        .subscribe()
+        .with(_ -> fetched(), this::notFetched);
   }
 
-  /// Ends when the keys have been fetched lately. Quarkus lets only the first token of a new key
-  /// wait for its fetch, and refuses those that come meanwhile. Forged tokens cause one fetch in a
-  /// round at most.
-  synchronized Uni<Void> awaitKeys() {
-    if (System.nanoTime() - demandedNanos >= ROUND.toNanos()) {
-      demandedNanos = System.nanoTime();
-      demanded = fetchKeys();
-    }
-    return Uni.createFrom()
-        .completionStage(
-            Future.fromCompletionStage(demanded, Vertx.currentContext()).toCompletionStage());
+  /// The same answer, but a token of an unknown key waits for the next fetch of the keys. Quarkus
+  /// lets only the token wait that causes the fetch, and refuses those that come meanwhile.
+  static Uni<SecurityIdentity> awaitingKeys(Uni<SecurityIdentity> answer) {
+    Uni<Long> pause =
+        Uni.createFrom()
+            .emitter(
+                due -> Vertx.currentContext().owner().setTimer(KEY_RETRY_MILLIS, due::complete));
+    return answer
+        .onFailure(TokenProblems::isOfUnknownKey)
+        .call(() -> pause)
+        .onFailure(TokenProblems::isOfUnknownKey)
+        .retry()
+        .atMost(KEY_RETRIES);
   }
 
   private void fetched() {

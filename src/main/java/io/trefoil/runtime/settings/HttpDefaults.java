@@ -17,7 +17,7 @@ import io.trefoil.storage.FileDescriptors;
 /// - `quarkus.oidc.token.allow-jwt-introspection`: a node asks the provider about a JWT with an
 ///   unknown key only if it has a client id. Without one, the question's failure hides the cause.
 /// - `quarkus.oidc.token.forced-jwk-refresh-interval`: a node asks for the provider's keys every
-///   ten seconds at most, not every ten minutes.
+///   second at most, not every ten minutes.
 /// - `quarkus.http.insecure-requests`: with a certificate, the port without TLS is closed.
 /// - `quarkus.http.ssl-port`: then a port that was chosen for clients is the one with TLS.
 public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
@@ -51,7 +51,7 @@ public final class HttpDefaults implements SmallRyeConfigBuilderCustomizer {
             case LOOPS -> loops();
             case INTROSPECTION ->
                 context.restart("quarkus.oidc.client-id") == null ? "false" : null;
-            case KEYS_AGAIN -> "10S";
+            case KEYS_AGAIN -> "1S";
             case PLAIN -> isChosen(context.restart("trefoil.tls.cert")) ? "disabled" : null;
             case TLS_PORT -> tlsPort(context);
             default -> null;
