@@ -39,7 +39,7 @@ class WarmUpIT {
   }
 
   private static String page(RunningCluster cluster, int node, String path) {
-    return RestAssured.get("http://" + cluster.endpoints(node) + path).asString();
+    return RestAssured.get(cluster.endpoints(node) + path).asString();
   }
 
   private static double sum(String metrics, String name) {
