@@ -2,6 +2,7 @@ package io.trefoil.simulation.hardware;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.HiddenKeys;
@@ -18,12 +19,14 @@ import io.trefoil.simulation.Seeds;
 import io.trefoil.simulation.invariant.Invariants;
 import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +151,42 @@ class FullDiskTest {
           Outcome.Done.class,
           cluster.ask(0, Cluster.put(new Key(HiddenKeys.CURSORS + 1), "k", ALWAYS)));
     }
+  }
+
+  @Test
+  void onFullDisksALifeCanBeShortenedButNotLengthened() {
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 3));
+    Key key = new Key("key");
+    cluster.ask(0, Cluster.put(key, "old", ALWAYS));
+    fill(cluster, 100, true, 0, 1, 2);
+    var expire = new Operation.Expire(key, new Condition.Present());
+    List<Optional<Outcome>> answers = new ArrayList<>();
+
+    for (long ttlMillis : List.of(60_000L, 90_000L)) {
+      cluster.world.ask(
+          cluster.world.host(0), Request.of(expire).expiringAfter(ttlMillis), answers::add);
+      cluster.run(SOON);
+    }
+
+    assertInstanceOf(Outcome.Done.class, answers.get(0).orElseThrow());
+    assertEquals(3, fullNodes(answers.get(1).orElseThrow()).size());
+  }
+
+  @Test
+  void exhaustedDisksTakeAFewValuesAtOnceAndMoreOnlySlowly() {
+    Cluster cluster = Cluster.ready(WorldSettings.of(Seeds.any(), 3));
+    List<Key> keys = IntStream.range(0, 40).mapToObj(i -> new Key("k" + i)).toList();
+    keys.forEach(key -> cluster.ask(0, Cluster.put(key, "v".repeat(100_000), ALWAYS)));
+    fill(cluster, 100, true, 0, 1, 2);
+    List<Optional<Outcome>> answers = new ArrayList<>();
+
+    for (Key key : keys) {
+      Request expire = Request.of(new Operation.Expire(key, new Condition.Present()));
+      cluster.world.ask(cluster.world.host(0), expire.expiringAfter(60_000), answers::add);
+    }
+    cluster.run(Duration.ofMillis(100));
+
+    assertTrue(answers.size() >= 5 && answers.size() <= 25, answers.size() + " were taken");
   }
 
   private static void fill(Cluster cluster, int usePercent, boolean isExhausted, int... hosts) {

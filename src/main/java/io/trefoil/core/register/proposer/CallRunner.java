@@ -89,7 +89,8 @@ final class CallRunner {
         : update;
   }
 
-  private Update limited(Update update, Optional<Record> current, int maxReplyBytes) {
+  /// The same update, unless it exceeds a limit, or needs disk space that too few voters have.
+  Update limited(Update update, Optional<Record> current, int maxReplyBytes) {
     if (update.replyBytes() > maxReplyBytes) {
       return new Update.Impossible(Cause.REPLY_TOO_LARGE);
     }

@@ -176,6 +176,9 @@ final class Evaluation {
     int maxReplyBytes =
         request.idempotency() == 0 ? Operation.Call.MAX_BYTES : DedupState.SHORT_REPLY_BYTES;
     return switch (change) {
+      case Operation.Expire expire ->
+          Optional.of(
+              () -> update(calls.limited(expire.apply(visible, expiresAtMillis), visible, 0)));
       case Operation.BuiltIn builtIn ->
           Optional.of(() -> update(builtIn.apply(visible, expiresAtMillis)));
       case Operation.Call call ->

@@ -83,7 +83,12 @@ public final class LiveVoters {
 
   /// Whether the disk of some voter is full.
   boolean isAnyFull(ReplicaSet voters) {
-    return voters.all().stream().anyMatch(isFull);
+    for (NodeId voter : voters.all()) {
+      if (directory.isFull(voter)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Whether a node is alive.

@@ -18,6 +18,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.KeyLocation;
@@ -558,8 +559,12 @@ public final class Replica {
         || wouldBeLost(entry, record, wallMillis)) {
       return false;
     }
-    nextValueNanos =
-        Math.max(nextValueNanos, turn.nanos() + record.valueBytes() * EXHAUSTED_NANOS_PER_BYTE);
+    if (disk.isExhausted()) {
+      long burstNanos = Value.MAX_BYTES * EXHAUSTED_NANOS_PER_BYTE;
+      nextValueNanos =
+          Math.max(nextValueNanos, turn.nanos() - burstNanos)
+              + record.valueBytes() * EXHAUSTED_NANOS_PER_BYTE;
+    }
     DedupState known = entry.latest.dedupState();
     retention.learn(entry.key, known, proposal.dedupState(), turn.now());
     pending.add(entry.partition, entry.key, proposal, turn.now());
