@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
@@ -114,9 +115,8 @@ final class WarmUp {
       while (isWanted()) {
         long before = compilerMillis();
         Thread.sleep(ROUND);
-        // A node without a lease is quick because it refuses everything.
-        status.setWarm(
-            promptness.endRound(compilerMillis() - before) && status.readiness().canServe());
+
+        status.setWarm(promptness.endRound(compilerMillis() - before));
       }
       status.setWarm(true);
     } catch (InterruptedException _) {
@@ -158,7 +158,7 @@ final class WarmUp {
       Kind kind = MIX.get(ThreadLocalRandom.current().nextInt(MIX.size()));
       long began = System.nanoTime();
       client.send(kind);
-      promptness.answered(kind, System.nanoTime() - began);
+      answered(kind, began);
     }
   }
 
@@ -201,7 +201,17 @@ final class WarmUp {
                 .expiringAfter(TTL_SECONDS * 1_000);
     long began = System.nanoTime();
     keys.execute(caller, request).await().indefinitely();
-    promptness.answered(isRead ? Kind.READ : Kind.WRITE, System.nanoTime() - began);
+    answered(isRead ? Kind.READ : Kind.WRITE, began);
+  }
+
+  /// A node that cannot serve refuses at once. That says nothing about its speed, and needs no
+  /// practice.
+  private void answered(Kind kind, long beganNanos) {
+    if (status.readiness().canServe()) {
+      promptness.answered(kind, System.nanoTime() - beganNanos);
+    } else {
+      LockSupport.parkNanos(POLL.toNanos());
+    }
   }
 
   private String key() {

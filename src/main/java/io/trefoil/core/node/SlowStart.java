@@ -85,18 +85,17 @@ public final class SlowStart {
     List<NodeId> live = members.stream().filter(membership::isReachable).toList();
     long ready = live.stream().filter(id -> !membership.responsivenessOf(id).isStarting()).count();
     long waited = now.nanos() - sinceNanos.orElse(now.nanos());
+    boolean areClientsWaiting = 2 * ready < live.size();
     // The last of several nodes that start together must not fall back to the full limit.
-    isUrgent = 2 * ready < live.size() || isUrgent && waited > SETTLING.toNanos();
+    isUrgent = areClientsWaiting || isUrgent && waited > SETTLING.toNanos();
     boolean isJoining = map.member(self).orElseThrow().isJoining();
     isNeeded = members.size() - ready > (Math.min(map.replication(), members.size()) - 1) / 2;
-    partitionsBehind = isUrgent || isJoining ? 0 : stabilizer.catchingUp();
-    isOver =
-        !(isUnderWay() || isJoining)
-            || hasLease
-                && isWarm
-                && partitionsBehind == 0
-                && (live.size() > 1 || members.size() == 1)
-            || waited >= limit.toNanos() / (isUrgent ? HASTE : 1);
+    partitionsBehind = areClientsWaiting || isJoining ? 0 : stabilizer.catchingUp();
+    boolean knowsOthers = live.size() > 1 || members.size() == 1;
+    boolean isAble = hasLease && isWarm && partitionsBehind == 0 && knowsOthers;
+    boolean isTimeOver = waited >= limit.toNanos() / (isUrgent ? HASTE : 1);
+    boolean isFounder = !isUnderWay() && !isJoining;
+    isOver = isFounder || isAble || isTimeOver;
     publish(!isOver);
   }
 
