@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -214,10 +215,13 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if an option or a file is wrong
   public TrefoilBuilder builder() {
     TrefoilBuilder builder = Trefoil.builder().timeout(timeout()).endpoints(endpoints());
-    List<String> headers = ofHeaderFile();
+    var latest = new AtomicReference<>(ofHeaderFile());
     Optional<Path> renewable = file(headerFile, "header-file").filter(Files::isRegularFile);
     builder.headers(
-        () -> renewable.map(HeaderFile::read).filter(read -> !read.isEmpty()).orElse(headers));
+        () -> {
+          renewable.map(HeaderFile::read).filter(read -> !read.isEmpty()).ifPresent(latest::set);
+          return latest.get();
+        });
     file(tokenFile, "token-file").ifPresent(file -> checked(() -> builder.tokenFile(file)));
     tls().map(ClientTls::context).ifPresent(builder::sslContext);
     return builder;
