@@ -155,6 +155,11 @@
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- @Nullable, in the client. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
     <!-- @GuardedBy. -->
     <dependency>
       <groupId>com.google.errorprone</groupId>

@@ -45,6 +45,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <!-- @Nullable. Only compilers need it. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <plugin>
@@ -103,7 +112,7 @@
   </build>
 
   <profiles>
-    <!-- Error Prone, as in the server's profile of this name. -->
+    <!-- Error Prone, as in the server's profile of this name. NullAway checks the JSpecify annotations. -->
     <profile>
       <id>full</id>
       <build>
@@ -142,11 +151,16 @@
                   <artifactId>error_prone_core</artifactId>
                   <version>${error-prone.version}</version>
                 </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.4</version>
+                </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne @${maven.multiModuleProjectDirectory}/.mvn/error-prone.args -Xep:DefaultCharset:WARN</arg>
+                <arg>-Xplugin:ErrorProne @${maven.multiModuleProjectDirectory}/.mvn/error-prone.args -Xep:DefaultCharset:WARN -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode</arg>
               </compilerArgs>
             </configuration>
           </plugin>

@@ -3,7 +3,7 @@ module io.trefoil.client {
   requires transitive com.fasterxml.jackson.databind;
   requires java.net.http;
   requires static com.google.errorprone.annotations;
+  requires static org.jspecify;
 
   exports io.trefoil.client;
-  exports io.trefoil.client.http;
 }

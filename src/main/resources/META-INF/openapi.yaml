@@ -631,6 +631,35 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+  /v1/cluster/routes:
+    get:
+      operationId: getRoutes
+      tags: [Cluster]
+      summary: Tell a client library which node is best for each key
+      description: |
+        Any node serves any key, but a key's proposer needs the fewest messages. The answer has an ETag.
+      responses:
+        '200':
+          description: The routes.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Routes'}
+              example:
+                cluster: 7d1c9e0a77b3d214
+                nodes: [{name: node-1, address: '127.0.0.1:8080'}]
+                proposers: [0, 0]
+        '304':
+          description: The routes still have the ETag that If-None-Match names.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/ring:
     get:
       operationId: getRing
@@ -1127,6 +1156,7 @@ components:
         Writes of a key with the same idempotency key within a minute are the same operation. So a write
         with an unknown outcome can be sent again to any node, and is not done twice. A different
         request gets 422. Callers with different names do not share idempotency keys.
+        A key of the form `trefoil-session:NAME:NUMBER` supersedes those with the same name and a lower number.
       schema: {type: string, minLength: 1, maxLength: 64}
       x-sample: 8e03978e-40d5-43e8-bc93-6894a57f9324
     Ack:
@@ -2074,6 +2104,25 @@ components:
               role: {type: string, enum: [reader, writer, scripter, operator], description: A writer also reads. An operator has all roles.}
               prefix: {type: string, description: The keys that the role is for; empty for all.}
         expires: {type: [string, 'null'], description: When the token ends (RFC 3339); null if it names no end.}
+    Routes:
+      description: The best node for each partition. All fields are empty while the node has no cluster map.
+      type: object
+      required: [cluster, nodes, proposers]
+      properties:
+        cluster: {type: string, description: 'The id of the cluster, for the header Trefoil-Cluster.'}
+        nodes:
+          description: The members that are alive.
+          type: array
+          items:
+            type: object
+            required: [name, address]
+            properties:
+              name: {type: string, description: The operator's name for it.}
+              address: {type: string, description: Where clients reach it; empty if it serves none.}
+        proposers:
+          description: For each partition, a position in `nodes`, or -1 if it has no quorum.
+          type: array
+          items: {type: integer}
     Ring:
       description: The replicas of each partition.
       type: object

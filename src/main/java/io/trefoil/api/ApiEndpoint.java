@@ -26,6 +26,7 @@ enum ApiEndpoint {
   WATCH(WatchRoute.PATH, "GET, HEAD"),
   CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),
+  ROUTES(ClusterResource.ROOT + "/routes", "GET, HEAD", Need.of(Role.READER)),
   REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD"),
   EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
   STATS(ClusterResource.ROOT + "/stats", "GET, HEAD", Need.of(Role.READER)),

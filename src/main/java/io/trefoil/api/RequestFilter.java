@@ -10,6 +10,7 @@ import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestCheck;
+import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.memory.UnreadAnswers;
@@ -61,6 +62,7 @@ public class RequestFilter {
   /// Before the framework's own handlers, which lie between -1 and -10,000.
   private static final int PRIORITY = 10_000;
 
+  private final NodeFacade node;
   private final AnswerHeaders headers;
   private final boolean isCorsEnabled;
 
@@ -87,6 +89,7 @@ public class RequestFilter {
       Authenticator tokens,
       ScrapeLimit scrapes,
       TrefoilSettings settings) {
+    this.node = node;
     this.scrapes = scrapes;
     this.healthPort = settings.healthPort();
     this.tokens = tokens;
@@ -161,6 +164,7 @@ public class RequestFilter {
       return;
     }
     try {
+      checkCluster(http.request().getHeader(RequestOptions.CLUSTER));
       checkTarget(target, http.request().uri());
       if (!tokens.isNeeded()) {
         RequestCheck.checkHost(http.request(), tokens.isLocal(), sites::include);
@@ -176,6 +180,16 @@ public class RequestFilter {
       rootPage.answer(http.request());
     } else {
       unreadAnswers.await(http.request(), () -> route(http));
+    }
+  }
+
+  /// @param wanted null if the client names no cluster
+  private void checkCluster(String wanted) {
+    if (wanted != null && !wanted.equals(node.clusterId())) {
+      throw new ProblemException(
+          Problem.of(
+              ProblemKind.WRONG_CLUSTER,
+              "This node is not in the cluster that the header Trefoil-Cluster names. Nothing was done."));
     }
   }
 

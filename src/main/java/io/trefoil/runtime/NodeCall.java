@@ -31,6 +31,9 @@ public sealed interface NodeCall {
   /// Describe the ring; the answer is a [RingView].
   record DescribeRing() implements NodeCall {}
 
+  /// Asks for the `RoutesView`.
+  record DescribeRoutes() implements NodeCall {}
+
   /// Sum up the operations of all members; the answer is a `StatsView`.
   record DescribeStats() implements NodeCall {}
 

@@ -31,6 +31,7 @@ import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
 import io.vertx.core.Vertx;
@@ -177,6 +178,16 @@ public class NodeFacade {
   /// The voters of each partition.
   public Uni<RingView> ring() {
     return call(new NodeCall.DescribeRing(), GRACE_MILLIS, RingView.class);
+  }
+
+  /// Which node is best for each partition.
+  public Uni<RoutesView> routes() {
+    return call(new NodeCall.DescribeRoutes(), GRACE_MILLIS, RoutesView.class);
+  }
+
+  /// The id of the node's cluster; empty text while it has no map.
+  public String clusterId() {
+    return status.clusterId();
   }
 
   /// The operations of the whole cluster in the last five minutes.

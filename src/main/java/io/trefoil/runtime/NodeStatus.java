@@ -22,6 +22,7 @@ public class NodeStatus {
   private volatile NodeId id = NodeId.NONE;
   private volatile String name = "";
   private volatile String host = "";
+  private volatile String clusterId = "";
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean draining;
@@ -146,5 +147,14 @@ public class NodeStatus {
   /// Sets [#isWarm].
   public void setWarm(boolean isWarm) {
     warm = isWarm;
+  }
+
+  String clusterId() {
+    return clusterId;
+  }
+
+  /// Sets the id of the node's cluster.
+  public void setClusterId(String text) {
+    clusterId = text;
   }
 }

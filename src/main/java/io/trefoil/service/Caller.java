@@ -125,14 +125,8 @@ public final class Caller {
       return request;
     }
     // A client's own key has no line break, so it cannot imitate this text.
-    long hash = IdempotencyKeys.hash(realm + "\n" + name() + "\n" + request.idempotency());
-    return new Request(
-        request.operation(),
-        request.ack(),
-        hash,
-        request.ttlMillis(),
-        request.timeoutMillis(),
-        request.namesCondition());
+    long hash = IdempotencyKey.hash(realm + "\n" + name() + "\n" + request.idempotency());
+    return request.identifiedBy(hash, request.sequence());
   }
 
   /// Identifies the caller's connection, by its address and port.

@@ -23,12 +23,16 @@ import io.trefoil.client.TypedEntry;
 import io.trefoil.client.Value;
 import io.trefoil.client.WriteOptions;
 import io.trefoil.client.Written;
+import io.trefoil.client.http.KeyHash;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.ring.RingPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -71,6 +75,38 @@ class JavaClientTest {
   @Test
   void aProbeTellsTheIdempotencyTime() {
     RestAssured.options("/").then().header("Trefoil-Idempotency-Time", "60000ms");
+  }
+
+  @Test
+  void theClientPlacesKeysAsTheNodesDo() {
+    for (String key = "ä"; key.length() < 70; key += (char) (key.length() * 5)) {
+      assertEquals(RingPosition.of(new Key(key)), KeyHash.of(key), key);
+    }
+  }
+
+  @Test
+  void aRequestForAnotherClusterDoesNothing() {
+    var routes = RestAssured.get("/v1/cluster/routes").jsonPath();
+    assertEquals(Set.of(0), Set.copyOf(routes.getList("proposers")));
+
+    assertEquals(421, addOne("java/cluster", "Trefoil-Cluster", "0123456789abcdef"));
+    assertEquals(200, addOne("java/cluster", "Trefoil-Cluster", routes.getString("cluster")));
+    assertEquals("1", store.get("java/cluster").orElseThrow().text());
+  }
+
+  @Test
+  void aSessionAppliesEachNumberOnceAndInOrder() {
+    List<Integer> statuses =
+        Stream.of("a:2", "a:2", "a:3", "a:2", "b:2", "a:0", "a", "7", "a:100000000000000")
+            .map(end -> addOne("java/session", "Idempotency-Key", "trefoil-session:" + end))
+            .toList();
+
+    assertEquals(List.of(200, 200, 200, 503, 200, 400, 400, 400, 400), statuses);
+    assertEquals("3", store.get("java/session").orElseThrow().text());
+  }
+
+  private static int addOne(String key, String header, String value) {
+    return RestAssured.given().header(header, value).post("/v1/kv/" + key + "?add=1").statusCode();
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Json;
+import io.trefoil.client.http.Transport;
 import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
@@ -171,7 +172,7 @@ class TransfersIT {
         IntStream.range(0, ACCOUNTS)
             .mapToObj("{\"method\":\"GET\",\"key\":\"account/%d\"}"::formatted);
     JsonNode outcomes =
-        done(store.transport().send(transaction(gets).repeated(HttpCall.Repeat.READ)))
+        done(store.unwrap(Transport.class).send(transaction(gets).repeated(HttpCall.Repeat.READ)))
             .path("outcomes");
     return IntStream.range(0, ACCOUNTS)
         .boxed()
@@ -206,7 +207,7 @@ class TransfersIT {
 
   private Answer write(Stream<String> operations) {
     return store
-        .transport()
+        .unwrap(Transport.class)
         .send(transaction(operations).with(HttpCall.IDEMPOTENCY_KEY, UUID.randomUUID().toString()));
   }
 

@@ -2,6 +2,7 @@ package io.trefoil.house;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -149,7 +150,15 @@ class PackageRulesTest {
 
   @Test
   void noPackagesFormACycle() {
-    slices().matching("io.trefoil.(**)").should().beFreeOfCycles().check(MainClasses.ALL);
+    slices()
+        .matching("io.trefoil.(**)")
+        .should()
+        .beFreeOfCycles()
+        // The client's transport produces these types of its public API.
+        .ignoreDependency(
+            resideInAnyPackage("io.trefoil.client.http"),
+            nameMatching("io.trefoil.client.(RequestProblem|OutcomeKind|Response|RequestObserver)"))
+        .check(MainClasses.ALL);
   }
 
   /// A machine's main class and its protocol are for everybody, its other packages only for itself.
@@ -245,7 +254,8 @@ class PackageRulesTest {
                 "javax.net.ssl",
                 "com.fasterxml.jackson..",
                 // Only the compiler needs these annotations.
-                "com.google.errorprone.annotations.."))
+                "com.google.errorprone.annotations..",
+                "org.jspecify.annotations"))
         .check(MainClasses.ALL);
   }
 

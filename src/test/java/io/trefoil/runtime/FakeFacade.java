@@ -40,6 +40,7 @@ import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
 import io.vertx.core.Vertx;
@@ -242,6 +243,11 @@ public class FakeFacade extends NodeFacade {
   @Override
   public synchronized Uni<RingView> ring() {
     return unlessItFails(Optional.of(ring));
+  }
+
+  @Override
+  public synchronized Uni<RoutesView> routes() {
+    return unlessItFails(Optional.of(RoutesView.NONE));
   }
 
   @Override

@@ -377,7 +377,8 @@ public abstract class StoreContract {
   @Test
   void anIdempotencyRowIsFoundByItsExpiryAndNotListed() throws IOException {
     Register row =
-        IdempotencyRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+        IdempotencyRow.of(
+            new StoredOutcome(7, 0, 8, 200, new ChangeResult.Refused(Optional.empty())));
     Key key = IdempotencyRow.keyOf(new Key("a"), 7);
     store.commit(List.of(new Write.OfRegister(new RegisterWrite.Changed(1, key, row))), true);
     assertEquals(List.of(), names(keys("", Optional.empty(), 10)));

@@ -216,7 +216,7 @@ public final class RandomValues {
             ? new ChangeResult.Transacted(
                 List.of(result(near), new ChangeResult.Read(maybe(this::plainRecord))))
             : result(near);
-    return new StoredOutcome(bits() | 1, bits(), millis(1), result);
+    return new StoredOutcome(bits() | 1, size(0), bits(), millis(1), result);
   }
 
   /// Its version is often of the term of this ballot, which has a shorter form.
@@ -259,7 +259,7 @@ public final class RandomValues {
           case 3 -> new Operation.Call(key, value(300).bytes(), condition());
           default -> new Operation.Add(key, bits(), size(0), condition(), bits(), bits());
         };
-    return new Request(change, Request.Ack.QUORUM, bits(), millis(0), size(1), bits() < 0);
+    return new Request(change, Request.Ack.QUORUM, bits(), size(0), millis(0), size(1), bits() < 0);
   }
 
   MapBallot mapBallot() {

@@ -1,10 +1,11 @@
 package io.trefoil.client;
 
+import io.trefoil.client.http.Lane;
 import io.trefoil.client.http.Transport;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -12,46 +13,44 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs blocking calls in the background. HTTP/1.1 takes a connection for each, so only {@link
- * #MAX_CONCURRENT} run and the others wait.
+ * Runs blocking calls in the background, each on a thread of its own. Beyond a limit, calls wait
+ * without one.
  */
 final class AsyncCalls {
-  static final int MAX_CONCURRENT = 64;
   private static final int IDLE_SECONDS = 2;
 
-  // Idle threads end by themselves, so nothing has to be shut down, and every future is completed.
-  private final ThreadPoolExecutor workers =
-      new ThreadPoolExecutor(
-          MAX_CONCURRENT,
-          MAX_CONCURRENT,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Transport::newThread);
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, Transport::newThread);
-
-  /** What the application attaches to a future runs here, where it may block. */
-  private final ExecutorService callbacks =
+  /**
+   * Runs the calls, and what the application attaches to their futures, which may block. Idle
+   * threads end by themselves, so nothing has to be shut down, and every future is completed.
+   */
+  private final Executor threads =
       new ThreadPoolExecutor(
           0,
           Integer.MAX_VALUE,
           IDLE_SECONDS,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          Transport::newThread);
+          Transport::newLightThread);
 
-  AsyncCalls() {
-    workers.allowCoreThreadTimeOut(true);
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Transport::newThread);
+  private final int limit;
+  private final Lane workers;
+
+  AsyncCalls(int limit) {
+    this.limit = limit;
+    this.workers = new Lane(() -> limit, threads);
     timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     timer.allowCoreThreadTimeOut(true);
     timer.setRemoveOnCancelPolicy(true);
   }
 
   /** Queues a call. When it starts, it gets a client whose timeout is what the wait has left. */
-  <T> CompletableFuture<T> start(Trefoil store, Function<Trefoil, T> call) {
+  <T extends @Nullable Object> CompletableFuture<T> start(
+      Trefoil store, Function<Trefoil, T> call) {
     Deadline deadline = Deadline.of(store.transport());
     CompletableFuture<T> result = new CompletableFuture<>();
     AtomicBoolean isWaiting = new AtomicBoolean(true);
@@ -63,20 +62,20 @@ final class AsyncCalls {
                     result,
                     store.notDone(
                         "timeout",
-                        "the time was over while "
-                            + MAX_CONCURRENT
-                            + " earlier calls were under way"));
+                        "the time was over while " + limit + " earlier calls were under way"));
               }
             },
             deadline.left().toNanos(),
             TimeUnit.NANOSECONDS);
-    Future<?> task =
-        workers.submit(
+    FutureTask<Boolean> task =
+        new FutureTask<>(
             () -> {
               if (isWaiting.getAndSet(false)) {
                 run(() -> call.apply(store.until(deadline)), result);
               }
-            });
+            },
+            true);
+    workers.execute(task);
     result.whenComplete(
         (value, thrown) -> {
           late.cancel(false);
@@ -85,10 +84,10 @@ final class AsyncCalls {
     return result;
   }
 
-  private <T> void run(Supplier<T> call, CompletableFuture<T> result) {
+  private <T extends @Nullable Object> void run(Supplier<T> call, CompletableFuture<T> result) {
     try {
       T value = call.get();
-      callbacks.execute(
+      threads.execute(
           () -> {
             if (!result.complete(value)) {
               discard(value);
@@ -99,7 +98,7 @@ final class AsyncCalls {
     }
   }
 
-  private static void discard(Object unwanted) {
+  private static void discard(@Nullable Object unwanted) {
     if (unwanted instanceof Watch watch) {
       watch.close();
     } else if (unwanted instanceof LiveMap<?> map) {
@@ -108,6 +107,6 @@ final class AsyncCalls {
   }
 
   private void fail(CompletableFuture<?> result, Throwable cause) {
-    callbacks.execute(() -> result.completeExceptionally(cause));
+    threads.execute(() -> result.completeExceptionally(cause));
   }
 }

@@ -6,15 +6,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@link Trefoil} without blocking; see {@link Trefoil#async}. A future fails with the
  * exception that the blocking call would throw. Thread-safe.
  *
- * <p>Up to 64 calls of a client run at once, in no particular order. Further calls wait, and that
- * time counts against their timeout. Callbacks that are attached to a future may block without
- * holding up other calls. Cancelling a future ends its call, but a write may already have been
- * done.
+ * <p>Up to {@link TrefoilBuilder#maxAsyncCalls} calls of a client run at once, in no particular
+ * order. Further calls wait, and that time counts against their timeout. Callbacks that are
+ * attached to a future may block without holding up other calls. Cancelling a future ends its call,
+ * but a write may already have been done.
  */
 public final class AsyncTrefoil {
   private final Trefoil store;
@@ -154,12 +155,15 @@ public final class AsyncTrefoil {
   /**
    * See {@link Trefoil#transaction(Function)}. The function runs in the background, and may block.
    */
-  public <T> CompletableFuture<T> transaction(Function<Transaction, T> function) {
+  @SuppressWarnings("exports") // Applications need not have JSpecify.
+  public <T extends @Nullable Object> CompletableFuture<T> transaction(
+      Function<Transaction, T> function) {
     return transaction(function, WriteOptions.defaults());
   }
 
   /** See {@link Trefoil#transaction(Function, WriteOptions)}. */
-  public <T> CompletableFuture<T> transaction(
+  @SuppressWarnings("exports") // Applications need not have JSpecify.
+  public <T extends @Nullable Object> CompletableFuture<T> transaction(
       Function<Transaction, T> function, WriteOptions options) {
     return calls.start(
         store.timed(options), timed -> timed.transaction(function, options.untimed()));

@@ -25,8 +25,15 @@ final class Batches {
     Deadline deadline = Deadline.of(http);
     List<Outcome<T>> outcomes = new ArrayList<>(Collections.nCopies(operations.size(), null));
     for (List<Integer> request : requests(operations)) {
-      List<ObjectNode> sent = request.stream().map(i -> operations.get(i).named().json()).toList();
-      Iterator<KeyResult> results = http.withTimeout(deadline.left()).batch(sent, false).iterator();
+      List<String> keys = request.stream().map(i -> operations.get(i).key()).toList();
+      Iterator<KeyResult> results =
+          http.inSession(
+              keys,
+              name -> {
+                List<ObjectNode> sent =
+                    request.stream().map(i -> operations.get(i).named(name).json()).toList();
+                return http.withTimeout(deadline.left()).batch(sent, false).iterator();
+              });
       request.forEach(i -> outcomes.set(i, outcome(operations.get(i), results.next())));
     }
     return List.copyOf(outcomes);
@@ -45,7 +52,7 @@ final class Batches {
       int at = earliest.getOrDefault(operation.key(), 0);
       while (at < requests.size()
           && (requests.get(at).size() == Transport.MAX_OPERATIONS
-              || bytes.get(at) + operation.size() > Transport.MAX_BYTES)) {
+              || bytes.getOrDefault(at, 0) + operation.size() > Transport.MAX_BYTES)) {
         at++;
       }
       if (at == requests.size()) {

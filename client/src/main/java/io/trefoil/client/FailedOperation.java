@@ -1,7 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.RequestProblem;
-
 /**
  * An operation because of which a transaction was refused.
  *

@@ -1,5 +1,7 @@
 package io.trefoil.client;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -105,7 +107,7 @@ final class KeyQueues {
     @Override
     public void close() {
       for (String key : held) {
-        slots.get(key).lock().unlock();
+        requireNonNull(slots.get(key)).lock().unlock();
         leave(key);
       }
       held.clear();
@@ -126,7 +128,7 @@ final class KeyQueues {
     /** This thread's part of the remaining time, if all who wait for its keys get the same. */
     private long timeShare() {
       return deadline.left().toNanos()
-          / held.stream().mapToInt(key -> slots.get(key).users()).max().orElse(1);
+          / held.stream().mapToInt(key -> requireNonNull(slots.get(key)).users()).max().orElse(1);
     }
 
     private void sleep(long nanos) {

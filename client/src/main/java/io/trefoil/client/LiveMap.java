@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A local, read-only copy of the keys with a prefix, which a watch keeps current; see {@link
@@ -77,7 +78,8 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
   }
 
   @Override
-  public T get(Object key) {
+  @SuppressWarnings("exports") // Applications need not have JSpecify.
+  public @Nullable T get(Object key) {
     return values.get(key);
   }
 

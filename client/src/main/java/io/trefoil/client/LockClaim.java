@@ -1,9 +1,12 @@
 package io.trefoil.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.trefoil.client.http.Stopwatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of one would-be holder to a lock's key. Every write is conditional, and these
@@ -16,11 +19,11 @@ final class LockClaim {
 
   private final Lock lock;
   private final String mark = UUID.randomUUID().toString();
-  private volatile String version;
+  private volatile @Nullable String version;
   private volatile boolean mayBeWritten;
 
   /** Started just before the last successful write was sent; null until there is one. */
-  private volatile Stopwatch renewed;
+  private volatile @Nullable Stopwatch renewed;
 
   LockClaim(Lock lock) {
     this.lock = lock;
@@ -32,7 +35,7 @@ final class LockClaim {
    * nodes' clocks may run a tenth too fast, and this machine's a tenth too slow.
    */
   Duration left() {
-    return lock.ttl.dividedBy(4).multipliedBy(3).minus(renewed.elapsed());
+    return lock.ttl.dividedBy(4).multipliedBy(3).minus(requireNonNull(renewed).elapsed());
   }
 
   /**
@@ -40,7 +43,7 @@ final class LockClaim {
    * write.
    */
   boolean wasSuspended() {
-    return renewed.missed().compareTo(lock.ttl.dividedBy(4)) > 0;
+    return requireNonNull(renewed).missed().compareTo(lock.ttl.dividedBy(4)) > 0;
   }
 
   /**
@@ -56,7 +59,7 @@ final class LockClaim {
 
   /** False if the lock is no longer this holder's. */
   boolean renew(Trefoil store) {
-    while (write(store, ifVersion(version)).isEmpty()) {
+    while (write(store, ifVersion(lastVersion())).isEmpty()) {
       if (!findVersion(store)) {
         return false;
       }
@@ -69,7 +72,7 @@ final class LockClaim {
     boolean isMine = version != null || mayBeWritten && findVersion(store);
     while (isMine) {
       try {
-        store.delete(lock.key, ifVersion(version));
+        store.delete(lock.key, ifVersion(lastVersion()));
         return;
       } catch (RefusedException e) {
         isMine = findVersion(store);
@@ -79,7 +82,7 @@ final class LockClaim {
 
   /** The last version that this holder knows to be its own. A renewal may have replaced it. */
   String lastVersion() {
-    return version;
+    return requireNonNull(version);
   }
 
   /** Reads the key's version; empty if the lock is not this holder's. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One wait for a lock (decision 0067). The waiter keeps a {@link LockPlace} in the lock's queue,
@@ -39,16 +40,16 @@ final class LockWaiter {
   private Duration requestedPause = Duration.ZERO;
 
   /** Null until the waiter has joined the queue. */
-  private LockPlace place;
+  private @Nullable LockPlace place;
 
   /**
    * The key that must disappear before this waiter moves up: the place ahead, or the lock itself.
    * Null if it is not known.
    */
-  private String ahead;
+  private @Nullable String ahead;
 
-  private String watched;
-  private Watch watch;
+  private @Nullable String watched;
+  private @Nullable Watch watch;
 
   LockWaiter(Lock lock, Deadline end) {
     this.lock = lock;

@@ -1,7 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.RequestProblem;
-
 /**
  * The operation was not done, and never will be, so it is safe to call again. Typical causes are a
  * missing quorum, unreachable nodes, an invalid request, or a token without the needed role.

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -111,6 +110,7 @@ public final class Operation<T> {
     return check(key, WriteOptions.defaults().ifAbsent());
   }
 
+  @SuppressWarnings("NullAway") // Void has no other value.
   private static Operation<Void> check(String key, WriteOptions condition) {
     return Operation.<Void>of("GET", key, CHECK, reply -> null).with(condition);
   }
@@ -208,10 +208,10 @@ public final class Operation<T> {
   }
 
   /** Returns a copy with a random Idempotency-Key, if this is a write without one. */
-  Operation<T> named() {
+  Operation<T> named(String idempotencyKey) {
     return isRead() || options.fields.containsKey("idempotencyKey")
         ? this
-        : with(options.idempotencyKey(UUID.randomUUID().toString()));
+        : with(options.idempotencyKey(idempotencyKey));
   }
 
   int size() {
@@ -261,7 +261,8 @@ public final class Operation<T> {
       path += "&" + bound + "=" + options.fields.get(bound);
     }
     HttpCall call =
-        HttpCall.of(request.method(), path, request.value().map(Value::bytes).orElse(new byte[0]));
+        HttpCall.of(request.method(), path, request.value().map(Value::bytes).orElse(new byte[0]))
+            .on(List.of(key()));
     for (var field : options.fields.entrySet()) {
       String value = field.getValue();
       call =

@@ -1,8 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.Answer;
-import io.trefoil.client.http.RequestProblem;
-
 /**
  * How an {@link Operation} ended: {@link Done}, {@link Refused}, {@link NotDone} or {@link
  * Unknown}. The last three correspond to the subclasses of {@link TrefoilException}.
@@ -24,7 +21,7 @@ public sealed interface Outcome<T> {
    * @param value the operation's result
    * @param answer the HTTP answer; in a batch or a transaction, the answer to the whole request
    */
-  record Done<T>(T value, Answer.Done answer) implements Outcome<T> {
+  record Done<T>(T value, Response answer) implements Outcome<T> {
     @Override
     public T orThrow() {
       return value;

@@ -1,7 +1,7 @@
 package io.trefoil.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class RefusedException extends TrefoilException {
   public List<FailedOperation> failedOperations() {
     List<FailedOperation> failed = new ArrayList<>();
     for (JsonNode each : problem().document().path("failed")) {
-      RequestProblem cause = RequestProblem.ofRefusedOperation(problem().endpoint(), each);
+      RequestProblem cause = Problems.ofRefusedOperation(problem().endpoint(), each);
       failed.add(new FailedOperation(each.path("index").asInt(), each.path("key").asText(), cause));
     }
     return List.copyOf(failed);

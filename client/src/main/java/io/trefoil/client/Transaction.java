@@ -1,5 +1,7 @@
 package io.trefoil.client;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,7 +112,7 @@ public final class Transaction {
     return read.keySet().stream()
         .map(
             key ->
-                read.get(key)
+                requireNonNull(read.get(key))
                     .map(entry -> Operation.checkVersion(key, entry.version()))
                     .orElseGet(() -> Operation.checkAbsent(key)))
         .toList();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@link Trefoil#transaction(Function)}, with optimistic concurrency control: run the
@@ -37,7 +38,7 @@ final class TransactionLoop {
     this.turn = store.queues.turn(store, deadline);
   }
 
-  <T> T run(Function<Transaction, T> function) {
+  <T extends @Nullable Object> T run(Function<Transaction, T> function) {
     try (turn) {
       while (true) {
         attemptBegun = System.nanoTime();

@@ -3,7 +3,7 @@ package io.trefoil.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Problems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +86,7 @@ final class Transactions {
       Operation<? extends T> operation, Answer.Done answer, int index) {
     JsonNode outcome = answer.json().path("outcomes").required(index);
     return outcome.has("type")
-        ? new Outcome.Refused<>(RequestProblem.ofRefusedOperation(answer.endpoint(), outcome))
+        ? new Outcome.Refused<>(Problems.ofRefusedOperation(answer.endpoint(), outcome))
         : new Outcome.Done<>(operation.resultOf(outcome), answer);
   }
 }

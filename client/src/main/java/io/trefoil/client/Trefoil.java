@@ -2,8 +2,9 @@ package io.trefoil.client;
 
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Problems;
 import io.trefoil.client.http.Transport;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client for one Trefoil cluster. It is thread-safe: create one, share it, and close it at the
@@ -64,11 +66,11 @@ public final class Trefoil implements AutoCloseable {
    */
   final Semaphore queueListings;
 
-  Trefoil(Transport transport, ValueCodec codec) {
+  Trefoil(Transport transport, ValueCodec codec, int maxAsyncCalls) {
     this.codec = codec;
     this.transport = transport;
     this.queues = new KeyQueues();
-    this.calls = new AsyncCalls();
+    this.calls = new AsyncCalls(maxAsyncCalls);
     this.queueListings = new Semaphore(2, true);
   }
 
@@ -309,7 +311,7 @@ public final class Trefoil implements AutoCloseable {
     if (operation.needsTransaction()) {
       return Transactions.runAlone(timed(operation.options), operation);
     }
-    Answer answer = timed(operation.options).transport.send(operation.named().call());
+    Answer answer = timed(operation.options).transport.send(operation.call());
     return answer instanceof Answer.Done done
         ? new Outcome.Done<>(operation.resultOf(done), done)
         : Outcome.Failed.of(((Answer.Failed) answer).problem());
@@ -367,7 +369,8 @@ public final class Trefoil implements AutoCloseable {
    *     until the timeout
    * @throws UnknownOutcomeException if the last run may or may not have been committed
    */
-  public <T> T transaction(Function<Transaction, T> function) {
+  @SuppressWarnings("exports") // Applications need not have JSpecify.
+  public <T extends @Nullable Object> T transaction(Function<Transaction, T> function) {
     return transaction(function, WriteOptions.defaults());
   }
 
@@ -376,7 +379,9 @@ public final class Trefoil implements AutoCloseable {
    *
    * @throws IllegalArgumentException if any other option is set
    */
-  public <T> T transaction(Function<Transaction, T> function, WriteOptions options) {
+  @SuppressWarnings("exports") // Applications need not have JSpecify.
+  public <T extends @Nullable Object> T transaction(
+      Function<Transaction, T> function, WriteOptions options) {
     options.requireOnly("a transaction function", "fencedBy", "timeout");
     return new TransactionLoop(timed(options), options).run(function);
   }
@@ -541,22 +546,26 @@ public final class Trefoil implements AutoCloseable {
     return new Election(lock(name));
   }
 
-  /**
-   * Sends any request of the HTTP API (docs/reference/http.md), such as one about the cluster, with
-   * the same failover as other calls.
-   *
-   * @throws TrefoilException unless a node answers with a status of 200 to 299
-   */
-  public Answer.Done send(HttpCall call) {
-    Answer answer = transport.send(call);
-    if (answer instanceof Answer.Failed failed) {
-      throw TrefoilException.of(failed.problem());
-    }
-    return (Answer.Done) answer;
+  /** The endpoints that the client was built with, in their order. */
+  public List<URI> endpoints() {
+    return transport.endpoints();
   }
 
-  /** The HTTP layer below this client, which returns failures as values. */
-  public Transport transport() {
+  /**
+   * Gives Trefoil's own tools the implementation behind this client. Applications do not need it,
+   * and it may change in any release.
+   *
+   * @throws ClassCastException if it has another type
+   */
+  public <T> T unwrap(Class<T> type) {
+    return type.cast(transport);
+  }
+
+  Answer.Done send(HttpCall call) {
+    return transport.send(call).orElseThrow(TrefoilException::of);
+  }
+
+  Transport transport() {
     return transport;
   }
 
@@ -583,11 +592,12 @@ public final class Trefoil implements AutoCloseable {
   }
 
   NotDoneException notDone(String name, String detail) {
-    return new NotDoneException(RequestProblem.notDone(name, detail, transport.endpoints().get(0)));
+    return new NotDoneException(Problems.notDone(name, detail, transport.endpoints().get(0)));
   }
 
   RefusedException refused(String name, String detail) {
-    return new RefusedException(RequestProblem.refused(name, detail, transport.endpoints().get(0)));
+    return new RefusedException(
+        Problems.noticed(name, OutcomeKind.REFUSED, detail, transport.endpoints().get(0)));
   }
 
   /** Restores the thread's interrupt flag, and returns the exception for an interrupted call. */

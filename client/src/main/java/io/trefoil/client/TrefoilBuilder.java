@@ -3,7 +3,6 @@ package io.trefoil.client;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
-import io.trefoil.client.http.RequestObserver;
 import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Tls;
 import io.trefoil.client.http.Transport;
@@ -31,6 +30,8 @@ public final class TrefoilBuilder {
   private Duration retryTimeout = RetryPolicy.FOREVER;
   private Optional<ObjectMapper> mapper = Optional.empty();
   private boolean isBulk;
+  private boolean isRouting = true;
+  private int maxAsyncCalls = 2_048;
   private RequestObserver observer = RequestObserver.NONE;
   private InstantSource wallClock = InstantSource.system();
 
@@ -161,6 +162,30 @@ public final class TrefoilBuilder {
     return this;
   }
 
+  /**
+   * Sets whether the client learns the ring and further nodes, and sends each key to its best node.
+   * By default it does. Otherwise it uses only the given endpoints, and stays with one while that
+   * answers.
+   */
+  public TrefoilBuilder routing(boolean isEnabled) {
+    isRouting = isEnabled;
+    return this;
+  }
+
+  /**
+   * Sets how many calls of {@link Trefoil#async} run at once; 2,048 by default. Further calls wait.
+   * Before Java 21, each running call needs a platform thread.
+   *
+   * @throws IllegalArgumentException if it is below 1
+   */
+  public TrefoilBuilder maxAsyncCalls(int calls) {
+    if (calls < 1) {
+      throw new IllegalArgumentException("the number of asynchronous calls must be more than 0");
+    }
+    maxAsyncCalls = calls;
+    return this;
+  }
+
   /** Reports the outcome and the duration of every request to an observer, for metrics. */
   public TrefoilBuilder observer(RequestObserver requests) {
     observer = Objects.requireNonNull(requests, "observer");
@@ -200,7 +225,9 @@ public final class TrefoilBuilder {
             tls,
             new RetryPolicy(timeout, retryTimeout, isBulk),
             wallClock,
-            observer),
-        new ValueCodec(mapper));
+            observer,
+            isRouting),
+        new ValueCodec(mapper),
+        maxAsyncCalls);
   }
 }

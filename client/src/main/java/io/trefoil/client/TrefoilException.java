@@ -1,7 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.RequestProblem;
-
 /**
  * An operation did not succeed. The subclass says what is known: it was refused ({@link
  * RefusedException}), it was not done ({@link NotDoneException}), or its outcome is unknown ({@link

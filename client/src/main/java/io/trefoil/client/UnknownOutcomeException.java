@@ -1,7 +1,5 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.RequestProblem;
-
 /**
  * A write may or may not have been done, for example because the timeout ended before its answer
  * arrived. Read the key to learn its state. Calling again could do the write twice, unless both

@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this client may begin its next update of one key, so that several clients share a
@@ -28,7 +29,7 @@ final class UpdatePace {
    */
   static final int CALM = 16;
 
-  private String version;
+  private @Nullable String version;
   private int restsLeft;
   private long endedAt;
   private long busySince;

@@ -3,7 +3,6 @@ package io.trefoil.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.http.EventListener;
 import io.trefoil.client.http.KeyPath;
-import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running watch, which reports changes to its {@link WatchListener} until the watch or its client
@@ -51,7 +51,7 @@ public final class Watch implements AutoCloseable {
     this.changes = changes;
     this.listener = Objects.requireNonNull(listener, "listener");
     this.store = store;
-    this.thread = Transport.newThread(() -> follow(path));
+    this.thread = Transport.newLightThread(() -> follow(path));
   }
 
   static String keyScope(String key) {
@@ -135,7 +135,7 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  static boolean isTemporary(Throwable e) {
+  static boolean isTemporary(@Nullable Throwable e) {
     return e instanceof NotDoneException failure
         ? failure.isWorthRepeating()
         : e != null && isTemporary(e.getCause());

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The client with the names, libraries and threads of an application. Some cases need a JVM of
  * their own.
  */
+@NullUnmarked
 class ApplicationsTest extends StandIns {
   private static final String PASSWORD = "secret";
 
@@ -116,6 +118,19 @@ class ApplicationsTest extends StandIns {
       virtual.submit(() -> store.get("k"));
     }
     StandIn.await(() -> frozen.seen.size() >= callers);
+    assertTrue(platformThreads() - before <= 10 + Runtime.getRuntime().availableProcessors());
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_21)
+  void idleWatchesHoldNoPlatformThreads() {
+    Trefoil store = client(node(Reply.begun("event: begin\ndata: {}\n\n")));
+    long before = platformThreads();
+
+    for (int i = 0; i < 30; i++) {
+      store.watch("k", change -> {});
+    }
+
     assertTrue(platformThreads() - before <= 10 + Runtime.getRuntime().availableProcessors());
   }
 

@@ -32,6 +32,12 @@ public final class StandIn implements AutoCloseable {
 
   public volatile Reply probeReply = Reply.done("");
 
+  /**
+   * The answer to requests for the routes, which are not {@link #seen}. Without it, clients do not
+   * ask.
+   */
+  public volatile String routes = "";
+
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Reply> replies;
@@ -113,7 +119,10 @@ public final class StandIn implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    exchange.getResponseHeaders().set(Answer.COORDINATOR, "a");
+    exchange.getResponseHeaders().set(Answer.COORDINATOR, routes.isEmpty() ? "a" : toString());
+    if (!routes.isEmpty()) {
+      exchange.getResponseHeaders().set("Trefoil-Epoch", "1");
+    }
     Reply reply =
         next(
             exchange, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
@@ -128,6 +137,9 @@ public final class StandIn implements AutoCloseable {
     if (exchange.getRequestMethod().equals("OPTIONS")) {
       probes.incrementAndGet();
       return isFrozen ? Reply.NEVER : probeReply;
+    }
+    if (exchange.getRequestURI().getPath().equals("/v1/cluster/routes")) {
+      return isFrozen ? Reply.NEVER : Reply.done(routes);
     }
     seen.add(new Seen(exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body));
     return isFrozen ? Reply.NEVER : replies.get(Math.min(seen.size(), replies.size()) - 1);

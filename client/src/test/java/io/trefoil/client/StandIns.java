@@ -69,4 +69,8 @@ public abstract class StandIns {
       each.close();
     }
   }
+
+  protected static Response send(Trefoil store, HttpCall call) {
+    return store.send(call);
+  }
 }

@@ -24,10 +24,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@NullUnmarked
 class TrefoilTest extends StandIns {
+  private static final int ASYNC_CALLS = 64;
+
+  @Override
+  protected TrefoilBuilder builder(Object... nodes) {
+    return super.builder(nodes).maxAsyncCalls(ASYNC_CALLS);
+  }
 
   @Test
   void aChangedTokenFileIsReadAgain(@TempDir Path folder) throws IOException {
@@ -114,9 +122,7 @@ class TrefoilTest extends StandIns {
     StandIn node = node(Reply.NEVER);
     Trefoil store = client(node);
     var running =
-        IntStream.range(0, AsyncCalls.MAX_CONCURRENT)
-            .mapToObj(i -> store.async().put("k", "v"))
-            .toList();
+        IntStream.range(0, ASYNC_CALLS).mapToObj(i -> store.async().put("k", "v")).toList();
     StandIn.await(() -> node.seen.size() == running.size());
     var waiting = store.async().put("k", "v");
     var hurried =
@@ -185,7 +191,7 @@ class TrefoilTest extends StandIns {
                 }));
     var end = new CompletableFuture<Void>();
     var blocked = new AtomicInteger();
-    for (int i = 0; i <= AsyncCalls.MAX_CONCURRENT; i++) {
+    for (int i = 0; i <= ASYNC_CALLS; i++) {
       store
           .async()
           .get("k")
@@ -197,7 +203,7 @@ class TrefoilTest extends StandIns {
     }
     attached.countDown();
     try {
-      StandIn.await(() -> blocked.get() > AsyncCalls.MAX_CONCURRENT);
+      StandIn.await(() -> blocked.get() > ASYNC_CALLS);
     } finally {
       end.complete(null);
     }

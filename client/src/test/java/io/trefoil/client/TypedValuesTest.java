@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@NullUnmarked
 class TypedValuesTest extends StandIns implements TypedListener<Integer> {
   private static final String BEGIN = "event:begin\ndata:{\"resumed\":false}\n\n";
   private static final Reply FORBIDDEN = Reply.problem(403, "forbidden", "none");

@@ -11,7 +11,6 @@ import io.trefoil.core.model.Key;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.KeyView;
-import io.trefoil.runtime.view.RingView;
 import io.trefoil.service.KeyService;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The cluster as the answering node sees it: members, ring, and the replicas of a key.
 @Singleton
@@ -45,8 +45,8 @@ public class ClusterResource {
   private final KeyService service;
   private final ObjectMapper json;
 
-  /// The last ring that was sent. It is large, seldom changes, and consoles keep asking for it.
-  private volatile Map.Entry<RingView, SharedBody> lastRing;
+  /// The last ring and routes that were sent. They are large, seldom change, and are polled.
+  private final Map<Class<?>, Map.Entry<Object, SharedBody>> lastViews = new ConcurrentHashMap<>();
 
   /// The cluster, as this node sees it.
   @Inject
@@ -70,14 +70,22 @@ public class ClusterResource {
     return node.ring().map(view -> bodyOf(view).response(http.request()));
   }
 
-  private SharedBody bodyOf(RingView view) {
-    var last = lastRing;
+  /// Which node a client should ask for each key.
+  @GET
+  @Path("routes")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Uni<Response> routes(@Context RoutingContext http) {
+    return node.routes().map(view -> bodyOf(view).response(http.request()));
+  }
+
+  private SharedBody bodyOf(Object view) {
+    var last = lastViews.get(view.getClass());
     if (last != null && last.getKey().equals(view)) {
       return last.getValue();
     }
     try {
       var body = new SharedBody(MediaType.APPLICATION_JSON, json.writeValueAsBytes(view));
-      lastRing = Map.entry(view, body);
+      lastViews.put(view.getClass(), Map.entry(view, body));
       return body;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -4,7 +4,7 @@ import io.netty.util.AsciiString;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Request.Ack;
-import io.trefoil.service.IdempotencyKeys;
+import io.trefoil.service.IdempotencyKey;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
 import java.time.Duration;
@@ -16,12 +16,16 @@ import java.util.Optional;
 /// `Trefoil-` is refused, not ignored.
 ///
 /// @param ack how many replicas must acknowledge a write: `Trefoil-Ack`
-/// @param idempotency 64-bit hash of the `Idempotency-Key`; 0 without one
+/// @param idempotency the `Idempotency-Key`
 /// @param ttlMillis how long after the request a written value expires: `Trefoil-TTL`; 0 for never
 /// @param timeoutMillis the time limit for the answer: `Trefoil-Timeout`
 /// @param namesCondition whether it has `If-Match` or `If-None-Match`
 public record RequestOptions(
-    Ack ack, long idempotency, long ttlMillis, long timeoutMillis, boolean namesCondition) {
+    Ack ack,
+    IdempotencyKey idempotency,
+    long ttlMillis,
+    long timeoutMillis,
+    boolean namesCondition) {
 
   private static final AsciiString ACK = AsciiString.cached("Trefoil-Ack");
   private static final AsciiString TIMEOUT = AsciiString.cached("Trefoil-Timeout");
@@ -30,10 +34,12 @@ public record RequestOptions(
   /// The header with the time to live.
   public static final AsciiString TTL = AsciiString.cached("Trefoil-TTL");
 
-  private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL);
+  /// The header with the id of the cluster that the request is meant for.
+  public static final AsciiString CLUSTER = AsciiString.cached("Trefoil-Cluster");
+
+  private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL, CLUSTER);
   private static final String PREFIX = "trefoil-";
   private static final long BATCH_TIMEOUT_MILLIS = 8_000;
-  private static final int MAX_IDEMPOTENCY_KEY_LENGTH = 64;
 
   /// Headers whose effect is not supported. If they were ignored, the operation would do something
   /// other than requested.
@@ -73,7 +79,7 @@ public record RequestOptions(
     headers.forEach((name, _) -> requireKnown(name));
     return new RequestOptions(
         single(headers, ACK).map(RequestOptions::ackOf).orElse(Ack.QUORUM),
-        single(headers, IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L),
+        single(headers, IDEMPOTENCY_KEY).map(IdempotencyKey::parse).orElse(IdempotencyKey.NONE),
         single(headers, TTL)
             .map(text -> TimeToLive.parseMillis("The header " + TTL, text, mostTtl))
             .orElse(0L),
@@ -90,7 +96,14 @@ public record RequestOptions(
 
   /// A request for an operation with these options.
   public Request request(Operation operation) {
-    return new Request(operation, ack, idempotency, ttlMillis, timeoutMillis, namesCondition);
+    return new Request(
+        operation,
+        ack,
+        idempotency.hash(),
+        idempotency.sequence(),
+        ttlMillis,
+        timeoutMillis,
+        namesCondition);
   }
 
   private static void requireKnown(String name) {
@@ -123,18 +136,5 @@ public record RequestOptions(
           throw ProblemException.badRequest(
               "The header " + ACK + " is '" + text + "'; it must be 'quorum' or 'all'.");
     };
-  }
-
-  /// The hash under which the outcome of an operation is remembered.
-  ///
-  /// @throws ProblemException if the text is no Idempotency-Key
-  public static long idempotencyOf(String text) {
-    boolean printable = text.chars().allMatch(c -> c >= ' ' && c < 0x7f);
-    if (text.isEmpty() || text.length() > MAX_IDEMPOTENCY_KEY_LENGTH || !printable) {
-      throw ProblemException.badRequest(
-          "The header %s has %d characters; it must have 1 to %d printable ASCII characters."
-              .formatted(IDEMPOTENCY_KEY, text.length(), MAX_IDEMPOTENCY_KEY_LENGTH));
-    }
-    return IdempotencyKeys.hash(text);
   }
 }

@@ -15,6 +15,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.LimitSettings;
+import io.trefoil.service.IdempotencyKey;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -147,14 +148,15 @@ record BatchOperation(Request request) {
           case EXPIRE -> new Operation.Expire(key, condition);
         };
     long ttlMillis = ttlOf(fields, limits.ttl());
-    long idempotency =
-        fields.optionalText(IDEMPOTENCY_KEY).map(RequestOptions::idempotencyOf).orElse(0L);
+    IdempotencyKey idempotency =
+        fields.optionalText(IDEMPOTENCY_KEY).map(IdempotencyKey::parse).orElse(IdempotencyKey.NONE);
 
     Request request =
         new Request(
             operation,
             options.ack(),
-            idempotency,
+            idempotency.hash(),
+            idempotency.sequence(),
             ttlMillis,
             options.timeoutMillis(),
             namesCondition(json));

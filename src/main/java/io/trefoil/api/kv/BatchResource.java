@@ -61,7 +61,7 @@ public class BatchResource {
   public Uni<Response> run(@Context RoutingContext context) {
     HttpServerRequest http = context.request();
     RequestOptions options = RequestOptions.ofBatch(http.headers());
-    if (options.idempotency() != 0 || Conditions.isIn(http.headers())) {
+    if (options.idempotency().hash() != 0 || Conditions.isIn(http.headers())) {
       throw ProblemException.badRequest(
           "A batch has no Idempotency-Key and no condition; give each operation its own fields"
               + " idempotencyKey, ifMatch and ifNoneMatch.");

@@ -10,12 +10,12 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.load.RecordOutcome;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
-import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.SnapshotRequest;
@@ -63,7 +63,7 @@ public final class ClusterRecords {
 
   /// The records of the cluster that a client is connected to.
   public ClusterRecords(Trefoil client) {
-    this.client = client.transport();
+    this.client = client.unwrap(Transport.class);
   }
 
   /// Checks that the nodes belong to one cluster, as far as they answer soon. A frozen node must

@@ -140,7 +140,7 @@ public final class RestoreCommand extends ResultCommand {
       var settings =
           new RecordPipeline.Settings(
               throttle, entry -> entry.key().text().startsWith(prefix), false);
-      RecordSteps steps = new RecordSteps(client.transport(), throttle, false);
+      RecordSteps steps = new RecordSteps(client.unwrap(Transport.class), throttle, false);
       return restore(new RestoreRun(console, backup, settings, steps), target);
     }
   }

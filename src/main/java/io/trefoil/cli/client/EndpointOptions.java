@@ -14,6 +14,7 @@ import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.ProgramName;
 import java.net.URI;
@@ -210,11 +211,13 @@ public final class EndpointOptions {
     return Duration.ofSeconds(timeoutSeconds);
   }
 
-  /// Begins a client for these nodes, which repeats requests until the timeout.
+  /// Begins a client for these nodes, which repeats requests until the timeout. It uses no others,
+  /// because an operator may want the view of one particular node.
   ///
   /// @throws CommandFailedException if an option or a file is wrong
   public TrefoilBuilder builder() {
-    TrefoilBuilder builder = Trefoil.builder().timeout(timeout()).endpoints(endpoints());
+    TrefoilBuilder builder =
+        Trefoil.builder().timeout(timeout()).endpoints(endpoints()).routing(false);
     var latest = new AtomicReference<>(ofHeaderFile());
     Optional<Path> renewable = file(headerFile, "header-file").filter(Files::isRegularFile);
     builder.headers(
@@ -251,7 +254,8 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if no node carried it out
   public Answer.Done send(HttpCall call) {
     try (Trefoil store = client()) {
-      return checked(() -> store.send(call));
+      return checked(
+          () -> store.unwrap(Transport.class).send(call).orElseThrow(TrefoilException::of));
     }
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.http.Throttle;
 import java.util.stream.Stream;
 

@@ -2,6 +2,7 @@ package io.trefoil.cli.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.Response;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.EntityTag;
 import io.trefoil.core.model.Key;
@@ -14,7 +15,7 @@ public final class KeyJson {
   private KeyJson() {}
 
   /// The fields that all operations have.
-  public static ObjectNode summary(Key key, Answer.Done done) {
+  public static ObjectNode summary(Key key, Response done) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("key", key.text())
@@ -27,7 +28,7 @@ public final class KeyJson {
   }
 
   /// The same with the value that was read: as text, or in Base64 if it is not UTF-8.
-  public static ObjectNode withValue(Key key, Answer.Done done) {
+  public static ObjectNode withValue(Key key, Response done) {
     String expires = done.header("Trefoil-Expires");
     ObjectNode json =
         summary(key, done)

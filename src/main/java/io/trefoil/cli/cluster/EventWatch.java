@@ -6,9 +6,10 @@ import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.JsonTable;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.EventListener;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -29,7 +30,8 @@ final class EventWatch implements EventListener {
   /// @throws CommandFailedException if a node refuses the request
   void follow(EndpointOptions nodes) throws InterruptedException {
     try (Trefoil store = nodes.client()) {
-      Optional<RequestProblem> refusal = store.transport().follow("/v1/cluster/events", this);
+      Optional<RequestProblem> refusal =
+          store.unwrap(Transport.class).follow("/v1/cluster/events", this);
       if (refusal.isPresent()) {
         throw Failures.of(refusal.get());
       }

@@ -5,11 +5,12 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.OutcomeKind;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +76,10 @@ public final class PrepareStopCommand extends ResultCommand {
         long left = Math.ceilDiv(Math.max(1, end - System.nanoTime()), 1_000_000_000L);
         long seconds = Math.min(MAX_REQUEST_SECONDS, left);
         try {
-          client.send(HttpCall.post(command.path() + "?timeout=" + seconds + "s", ""));
+          client
+              .unwrap(Transport.class)
+              .send(HttpCall.post(command.path() + "?timeout=" + seconds + "s", ""))
+              .orElseThrow(TrefoilException::of);
           return;
         } catch (TrefoilException e) {
           if (!mayChange(e.problem()) || System.nanoTime() + RETRY_INTERVAL.toNanos() >= end) {

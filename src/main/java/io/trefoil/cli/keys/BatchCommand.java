@@ -13,10 +13,10 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Subcommand;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyResult;
-import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import io.trefoil.files.FileErrors;
 import java.io.BufferedReader;
@@ -82,7 +82,7 @@ public final class BatchCommand extends Subcommand {
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds));
         BufferedReader lines =
             new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
-      setExitCode(run(lines, client.transport()).code());
+      setExitCode(run(lines, client.unwrap(Transport.class)).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(file, e));
     }

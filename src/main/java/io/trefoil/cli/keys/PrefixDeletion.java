@@ -9,11 +9,11 @@ import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Operation;
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.KeyResult;
-import io.trefoil.client.http.OutcomeKind;
-import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import java.util.Deque;
@@ -122,7 +122,7 @@ final class PrefixDeletion {
   private void delete(List<String> keys, Progress progress) {
     var operations =
         keys.stream().map(key -> Transport.named(Operation.delete(key).json())).toList();
-    for (KeyResult result : store.transport().batch(operations, false, throttle)) {
+    for (KeyResult result : store.unwrap(Transport.class).batch(operations, false, throttle)) {
       switch (result) {
         case KeyResult.Done _ -> count.incrementAndGet();
         case KeyResult.Failed(var problem, _) when problem.name().equals("not-found") -> {}

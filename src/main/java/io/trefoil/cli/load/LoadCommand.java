@@ -294,7 +294,7 @@ public final class LoadCommand extends ResultCommand {
     Throttle throttle = new Throttle(clients, batch);
     Predicate<RecordLine.Entry> selected = entry -> isSelected(entry.key(), listed, unused);
     var settings = new RecordPipeline.Settings(throttle, selected, lossy);
-    RecordSteps steps = new RecordSteps(client.transport(), throttle, repeatUnknown);
+    RecordSteps steps = new RecordSteps(client.unwrap(Transport.class), throttle, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
       RecordStep step = steps.overwriting(Optional.ofNullable(ttl));
@@ -336,7 +336,7 @@ public final class LoadCommand extends ResultCommand {
                 lossy,
                 acknowledged,
                 only == null ? null : LoadState.checksum(only));
-    if (client.transport().send(HttpCall.get("/v1/cluster")) instanceof Answer.Done view
+    if (client.unwrap(Transport.class).send(HttpCall.get("/v1/cluster")) instanceof Answer.Done view
         && view.json().path("id").asText("").matches("[\\w-]+")) {
       return LoadState.open(console, file, view.json().path("id").asText(), options);
     }

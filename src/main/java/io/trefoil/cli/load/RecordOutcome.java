@@ -1,7 +1,7 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.RequestProblem;
 
 /// What became of one record. Later constants are worse.
 public enum RecordOutcome {

@@ -1,7 +1,7 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.cli.console.OneLine;
-import io.trefoil.client.http.RequestProblem;
+import io.trefoil.client.RequestProblem;
 import java.util.Optional;
 
 /// What became of one record.

@@ -4,7 +4,7 @@ import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
-import io.trefoil.client.http.Answer;
+import io.trefoil.client.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,7 +21,7 @@ public final class RecoveryDiscardCommand extends ResultCommand {
 
   @Override
   protected void run() {
-    Answer.Done done = nodes.run(Operation.delete(value.place().text())).answer();
+    Response done = nodes.run(Operation.delete(value.place().text())).answer();
     printResult(KeyJson.summary(value.place(), done), "discarded " + value);
   }
 }

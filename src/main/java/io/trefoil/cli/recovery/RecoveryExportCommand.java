@@ -4,7 +4,7 @@ import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.KeyJson;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Operation;
-import io.trefoil.client.http.Answer;
+import io.trefoil.client.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -21,7 +21,7 @@ public final class RecoveryExportCommand extends ResultCommand {
 
   @Override
   protected void run() {
-    Answer.Done done = nodes.run(Operation.get(value.place().text())).answer();
+    Response done = nodes.run(Operation.get(value.place().text())).answer();
     if (isJson()) {
       console.json(KeyJson.withValue(value.place(), done));
     } else {

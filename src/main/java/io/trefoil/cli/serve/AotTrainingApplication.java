@@ -8,8 +8,10 @@ import io.trefoil.cli.bench.BenchRun;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
 import io.trefoil.client.Value;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Transport;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.TrefoilSettings;
@@ -83,9 +85,15 @@ public class AotTrainingApplication implements QuarkusApplication {
       client.put(KEY, "once");
       client.update(KEY, _ -> Value.of("again"));
       client.delete(KEY);
-      client.send(HttpCall.get("/v1/cluster").expecting("members"));
-      client.send(HttpCall.get("/v1/cluster/keys/" + KEY));
-      PAGES.forEach(page -> client.transport().send(endpoints.getFirst(), page));
+      client
+          .unwrap(Transport.class)
+          .send(HttpCall.get("/v1/cluster").expecting("members"))
+          .orElseThrow(TrefoilException::of);
+      client
+          .unwrap(Transport.class)
+          .send(HttpCall.get("/v1/cluster/keys/" + KEY))
+          .orElseThrow(TrefoilException::of);
+      PAGES.forEach(page -> client.unwrap(Transport.class).send(endpoints.getFirst(), page));
     }
     use(endpoints, BENCHMARK_TIME);
     peers.getFirst().stop();

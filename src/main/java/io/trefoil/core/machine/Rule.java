@@ -53,6 +53,9 @@ public enum Rule {
   /// A refusal of an operation with an Idempotency-Key is remembered like a success. Otherwise an
   /// operation could be refused first, and be done on a retry.
   REMEMBER_REFUSALS,
+  /// A change is not applied if its key has a later change of the same session. Otherwise a late
+  /// copy would be applied again, because its own outcome has been replaced.
+  REFUSE_SUPERSEDED,
   /// A tombstone stays until the outcomes stored with it have expired. Otherwise a retry of an old
   /// write would bring the deleted key back.
   OUTLAST_OUTCOMES,

@@ -79,6 +79,9 @@ public sealed interface ChangeResult {
     TOO_LARGE,
     /// The Idempotency-Key was already used for a different change of this key.
     IDEMPOTENCY_KEY_REUSED,
+    /// The key has a later change of the same session. An earlier copy of this one may have been
+    /// applied.
+    SUPERSEDED,
     /// The key is reserved for the store's own use.
     RESERVED_KEY,
     /// The program is over the size limit.

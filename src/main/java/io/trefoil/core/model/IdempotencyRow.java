@@ -49,12 +49,12 @@ public final class IdempotencyRow {
         : utf8;
   }
 
-  /// The register that stores an idempotency record. Its ballot is derived from the expiry, so it
-  /// is the same on every voter, and a later use of the same Idempotency-Key has a higher ballot.
+  /// The register that stores an idempotency record. Its ballot is derived from the sequence number
+  /// and then the expiry. So it is the same on every voter, and follows [StoredOutcome#RECENCY].
   public static Register of(StoredOutcome outcome) {
     long until = outcome.untilMillis();
     return Register.accepting(
-        new Ballot(1, HybridTimestamp.ofMillis(until), NodeId.NONE, 0),
+        new Ballot(1, new HybridTimestamp(outcome.sequence()), NodeId.NONE, 0).next(until),
         new Record(Version.NONE, Optional.empty(), until),
         new DedupState(List.of(), 0, List.of(outcome), 0));
   }

@@ -28,7 +28,10 @@ public sealed interface Outcome {
           new Done(version, acknowledgements, reply);
       case ChangeResult.Kept(var reply) -> new Unchanged(reply);
       case ChangeResult.Refused(var current) -> new Refused(current);
-      case ChangeResult.Invalid(var cause) -> new Invalid(cause);
+      case ChangeResult.Invalid(var cause) ->
+          cause == ChangeResult.Cause.SUPERSEDED
+              ? new Unknown(new Reason.Superseded())
+              : new Invalid(cause);
       case ChangeResult.Read(var record) -> new Found(record);
       case ChangeResult.Transacted(var results) ->
           new Transacted(
@@ -210,5 +213,8 @@ public sealed interface Outcome {
     /// The change was sent to a proposer, but its receipt may have been dropped, so nobody can tell
     /// whether it was applied.
     record Forgotten() implements Reason {}
+
+    /// A later change of the same session has replaced the outcome of this one, if it had one.
+    record Superseded() implements Reason {}
   }
 }

@@ -5,6 +5,8 @@ package io.trefoil.core.operation;
 /// @param operation the operation
 /// @param ack which acknowledgements a write waits for
 /// @param idempotency 64-bit hash of the caller's name and the Idempotency-Key; 0 without one
+/// @param sequence the number of the request in the session that `idempotency` names; 0 without a
+///   session
 /// @param ttlMillis how long after the request the value expires; 0 for never
 /// @param timeoutMillis the time for an answer of any kind, above 0
 /// @param namesCondition whether the client named the condition, or its method implies it. The two
@@ -13,6 +15,7 @@ public record Request(
     Operation operation,
     Ack ack,
     long idempotency,
+    long sequence,
     long ttlMillis,
     long timeoutMillis,
     boolean namesCondition)
@@ -27,17 +30,23 @@ public record Request(
 
   /// An operation whose value never expires.
   public Request(Operation operation, Ack ack, long idempotency, long timeoutMillis) {
-    this(operation, ack, idempotency, 0, timeoutMillis, false);
+    this(operation, ack, idempotency, 0, 0, timeoutMillis, false);
   }
 
   /// The same request with another timeout.
   public Request within(long millis) {
-    return new Request(operation, ack, idempotency, ttlMillis, millis, namesCondition);
+    return new Request(operation, ack, idempotency, sequence, ttlMillis, millis, namesCondition);
+  }
+
+  /// The same request with another [#idempotency] and [#sequence].
+  public Request identifiedBy(long hash, long number) {
+    return new Request(operation, ack, hash, number, ttlMillis, timeoutMillis, namesCondition);
   }
 
   /// The same request with a time to live, in milliseconds.
   public Request expiringAfter(long millis) {
-    return new Request(operation, ack, idempotency, millis, timeoutMillis, namesCondition);
+    return new Request(
+        operation, ack, idempotency, sequence, millis, timeoutMillis, namesCondition);
   }
 
   /// When a value expires that this request writes at `wallMillis`; 0 for never. Both times are in

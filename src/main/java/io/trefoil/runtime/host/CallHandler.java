@@ -5,6 +5,8 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -28,12 +30,14 @@ import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.PreviewView.Change;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.RoutesView;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -66,6 +70,10 @@ final class CallHandler {
   private final List<Consumer<Object>> ringViewers = new ArrayList<>();
 
   private RingView ring = RingView.NONE;
+
+  /// The last routes, and the epoch and claims that they were made from. Every client polls them.
+  private Map.Entry<List<?>, RoutesView> routes = Map.entry(List.of(), RoutesView.NONE);
+
   private boolean departed;
 
   /// A handler for one node.
@@ -132,6 +140,21 @@ final class CallHandler {
     return ring;
   }
 
+  private RoutesView routesOf(ClusterMap map) {
+    List<Claim> live =
+        map.members().stream()
+            .filter(member -> !member.status().isGone())
+            .map(MapMember::id)
+            .filter(node.membership()::isReachable)
+            .flatMap(id -> node.membership().claimOf(id).stream())
+            .toList();
+    List<?> basis = List.of(map.epoch(), live);
+    if (!basis.equals(routes.getKey())) {
+      routes = Map.entry(basis, RoutesView.of(map, live));
+    }
+    return routes.getValue();
+  }
+
   /// Handles one call and replies to it.
   void handle(Message<NodeCall> call) {
     Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
@@ -144,6 +167,8 @@ final class CallHandler {
         }
       }
       case NodeCall.DescribeRing() -> describeRing(answer);
+      case NodeCall.DescribeRoutes() ->
+          answer.accept(node.map().map(this::routesOf).orElse(RoutesView.NONE));
       case NodeCall.DescribeStats() -> reports.stats(answer);
       case NodeCall.DescribeTimeline(long after) -> reports.timeline(after, answer);
       case NodeCall.NoteAdminCommand(var command, var result) ->

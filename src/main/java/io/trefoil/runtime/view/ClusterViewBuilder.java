@@ -134,7 +134,7 @@ public final class ClusterViewBuilder {
         names(claim -> claim.isStarting() && mapMember(claim.subject()).isPresent());
     return new ClusterView(
         cluster,
-        map.map(known -> "%016x".formatted(known.clusterId())),
+        map.map(ClusterMap::clusterIdText),
         map.map(ClusterMap::epoch).orElse(0L),
         map.map(known -> health.isStableIn(known.epoch()) && starting.isEmpty()).orElse(false),
         map.map(ClusterMap::replication).orElse(0),

@@ -35,7 +35,11 @@ public final class OutcomeProblems {
         switch (reason) {
           case Reason.NoQuorum _ -> ProblemKind.QUORUM_UNAVAILABLE;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
-          case Reason.Contended _, Reason.Locked _, Reason.ClockOff _, Reason.Forgotten _ ->
+          case Reason.Contended _,
+              Reason.Locked _,
+              Reason.ClockOff _,
+              Reason.Forgotten _,
+              Reason.Superseded _ ->
               ProblemKind.CONTENDED;
           case Reason.TimeUnknown _, Reason.NotReady _, Reason.Late _ -> ProblemKind.NOT_READY;
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
@@ -84,6 +88,7 @@ public final class OutcomeProblems {
               ProblemKind.INTERNAL_ERROR,
               "The request failed because of a defect. The cause is in the log of this node, or"
                   + " of a replica of the key.");
+      case SUPERSEDED -> unknown(new Reason.Superseded());
       case DISK_FULL -> notDone(new Reason.DiskFull(List.of()));
       case TIME_UNKNOWN -> notDone(new Reason.TimeUnknown());
       case RESERVED_KEY ->
@@ -111,7 +116,7 @@ public final class OutcomeProblems {
           case Reason.Overloaded _ -> ProblemKind.OVERLOADED;
           case Reason.TimedOut _ -> ProblemKind.TIMEOUT;
           case Reason.Contended _, Reason.Locked _, Reason.ClockOff _ -> ProblemKind.CONTENDED;
-          case Reason.NoQuorum _, Reason.Forgotten _, Reason.DiskFull _ ->
+          case Reason.NoQuorum _, Reason.Forgotten _, Reason.Superseded _, Reason.DiskFull _ ->
               ProblemKind.QUORUM_UNAVAILABLE;
         };
     return exception(kind, reason, " Nothing was read.");
@@ -158,6 +163,8 @@ public final class OutcomeProblems {
           "This node stood still, and the time for the request may have ended meanwhile.";
       case Reason.Overloaded _ ->
           "This node is overloaded, and could not begin the operation in time.";
+      case Reason.Superseded _ ->
+          "The key already has a later write of the session in the Idempotency-Key.";
       case Reason.Forgotten _ -> "The outcome could not be determined.";
       case Reason.DiskFull _ ->
           "Too few of the key's live replicas have space; reads and deletes still work.";
@@ -176,6 +183,7 @@ public final class OutcomeProblems {
           Reason.NotReady _,
           Reason.Late _,
           Reason.Overloaded _,
+          Reason.Superseded _,
           Reason.Forgotten _ ->
           List.of();
     };

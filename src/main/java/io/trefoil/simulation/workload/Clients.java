@@ -12,6 +12,7 @@ import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,10 @@ public final class Clients {
   private boolean expectsSuccess;
   private int open;
   private long keys;
+
+  /// The sessions that have an open call. Session `i` has the Idempotency-Key `~i`, which is
+  /// negative.
+  private final BitSet sessions = new BitSet();
 
   /// Clients of a world.
   ///
@@ -238,7 +243,7 @@ public final class Clients {
 
   /// Sends an operation to any running node, and repeats it at others with the same Idempotency-Key
   /// until the outcome is known, and sometimes after that, as long as the nodes remember it. In the
-  /// history this is one operation.
+  /// history this is one operation. Every other one belongs to a session.
   ///
   /// @param ttlMillis how long after the request the value expires; 0 for never
   public void askUntilKnown(
@@ -250,6 +255,11 @@ public final class Clients {
       Request request =
           new Request(operation, Request.Ack.QUORUM, ++keys, timeoutMillis)
               .expiringAfter(ttlMillis);
+      if (keys % 2 == 0) {
+        int session = sessions.nextClearBit(0);
+        sessions.set(session);
+        request = request.identifiedBy(~session, keys);
+      }
       new PendingCall(client, host, request, then).attempt(host);
     }
   }
@@ -275,6 +285,7 @@ public final class Clients {
     private final long begun = world.nanos();
     private final int call;
     private int attempts;
+    private boolean hasEnded;
 
     PendingCall(int client, Host host, Request request, Consumer<Optional<Outcome>> then) {
       this.request = request;
@@ -335,6 +346,10 @@ public final class Clients {
     private void note(Host host, Outcome outcome, boolean mustSucceed) {
       if (!(outcome instanceof Outcome.NotDone || outcome instanceof Outcome.Unknown)) {
         connections.replace(history.call(call).client(), Optional.of(host));
+      } else if (outcome instanceof Outcome.Unknown(Outcome.Reason.Superseded _)) {
+        if (!hasEnded) {
+          world.violated(REPEATS, outcome + " for " + history.call(call));
+        }
       } else if (mustSucceed) {
         world.violated(PROGRESS, outcome + " for " + history.call(call));
       }
@@ -369,6 +384,10 @@ public final class Clients {
     }
 
     private void end(Optional<Outcome> outcome) {
+      hasEnded = true;
+      if (request.sequence() != 0) {
+        sessions.clear((int) ~request.idempotency());
+      }
       open--;
       if (!stopped) {
         then.accept(outcome);

@@ -74,6 +74,7 @@ final class BatchCodec {
     } else if (change instanceof TransactionStep step) {
       TransactionCodec.encode(out, step);
     }
+    out.varint(ModelProto.Change.SEQUENCE_FIELD_NUMBER, request.sequence());
     out.end(message);
   }
 
@@ -91,9 +92,16 @@ final class BatchCodec {
             : builtIn.map(function -> function.apply(condition));
     Operation.Change change =
         TransactionCodec.step(in, key).or(() -> ofClient).orElseThrow(UndecodableException::newer);
+    long sequence = DedupStateCodec.sequence(in.varint(ModelProto.Change.SEQUENCE_FIELD_NUMBER));
     // Only the coordinator waits for more than a quorum.
     return new Request(
-        change, Request.Ack.QUORUM, idempotency, ttlMillis, timeoutMillis, namesCondition);
+        change,
+        Request.Ack.QUORUM,
+        idempotency,
+        sequence,
+        ttlMillis,
+        timeoutMillis,
+        namesCondition);
   }
 
   private static void encodeFunction(ProtoWriter out, Operation.BuiltIn change) {

@@ -81,6 +81,7 @@ final class DedupStateCodec {
       out.fixed64(ModelProto.StoredOutcome.FINGERPRINT_FIELD_NUMBER, outcome.fingerprint());
       out.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER, outcome.untilMillis());
       encode(out, ModelProto.StoredOutcome.RESULT_FIELD_NUMBER, outcome.result(), ballot);
+      out.varint(ModelProto.StoredOutcome.SEQUENCE_FIELD_NUMBER, outcome.sequence());
       out.end(message);
     }
   }
@@ -98,7 +99,13 @@ final class DedupStateCodec {
     unless(idempotency != 0 && untilMillis != 0, "idempotency");
     ChangeResult result =
         result(in.message(ModelProto.StoredOutcome.RESULT_FIELD_NUMBER), ballot, true);
-    return new StoredOutcome(idempotency, fingerprint, untilMillis, result);
+    long sequence = sequence(in.varint(ModelProto.StoredOutcome.SEQUENCE_FIELD_NUMBER));
+    return new StoredOutcome(idempotency, sequence, fingerprint, untilMillis, result);
+  }
+
+  static long sequence(long number) throws UndecodableException {
+    unless(number >= 0 && number <= StoredOutcome.MAX_SEQUENCE, "idempotency");
+    return number;
   }
 
   static void encodeResults(ProtoWriter out, int field, List<ChangeResult> results, Ballot ballot) {
@@ -178,6 +185,7 @@ final class DedupStateCodec {
       case TRANSACTION_TOO_LARGE -> Kind.KIND_TRANSACTION_TOO_LARGE_VALUE;
       case TOO_LARGE -> Kind.KIND_TOO_LARGE_VALUE;
       case IDEMPOTENCY_KEY_REUSED -> Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE;
+      case SUPERSEDED -> Kind.KIND_SUPERSEDED_VALUE;
       case RESERVED_KEY -> Kind.KIND_RESERVED_KEY_VALUE;
       case PROGRAM_TOO_LARGE -> Kind.KIND_PROGRAM_TOO_LARGE_VALUE;
       case REPLY_TOO_LARGE -> Kind.KIND_REPLY_TOO_LARGE_VALUE;
@@ -195,6 +203,7 @@ final class DedupStateCodec {
       case Kind.KIND_TRANSACTION_TOO_LARGE_VALUE -> Cause.TRANSACTION_TOO_LARGE;
       case Kind.KIND_TOO_LARGE_VALUE -> Cause.TOO_LARGE;
       case Kind.KIND_IDEMPOTENCY_KEY_REUSED_VALUE -> Cause.IDEMPOTENCY_KEY_REUSED;
+      case Kind.KIND_SUPERSEDED_VALUE -> Cause.SUPERSEDED;
       case Kind.KIND_RESERVED_KEY_VALUE -> Cause.RESERVED_KEY;
       case Kind.KIND_PROGRAM_TOO_LARGE_VALUE -> Cause.PROGRAM_TOO_LARGE;
       case Kind.KIND_REPLY_TOO_LARGE_VALUE -> Cause.REPLY_TOO_LARGE;

@@ -130,7 +130,8 @@ class DescribedStatusesTest extends ApiTest {
       }
       case 304 ->
           request.header(
-              "If-None-Match", path.endsWith("/ring") ? request().get(path).header("ETag") : tag);
+              "If-None-Match",
+              path.startsWith("/v1/cluster/") ? request().get(path).header("ETag") : tag);
       case 400 -> query = "?unknown=1";
       case 403 -> request.header("Origin", "http://elsewhere.example");
       case 404 -> node.show((PreviewView) null);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Throttle;
+import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,7 +23,7 @@ class RecordStepsTest {
   RecordStepsTest() throws IOException {
     store = new FakeStore();
     client = Trefoil.connect(store.endpoint());
-    steps = new RecordSteps(client.transport(), new Throttle(1, 1), false);
+    steps = new RecordSteps(client.unwrap(Transport.class), new Throttle(1, 1), false);
   }
 
   @Test

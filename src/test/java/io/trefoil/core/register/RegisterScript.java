@@ -36,6 +36,7 @@ abstract class RegisterScript {
   static final ReplicaSet FIRST = ReplicaSet.of(1, ids(0, 1, 2));
   static final Request GET = get(KEY);
   static final Request DELETE = Request.of(new Operation.Delete(KEY, new Condition.Present()));
+  static final Outcome SUPERSEDED = new Outcome.Unknown(new Outcome.Reason.Superseded());
   static final String ABSENT = "absent";
   static final String NO_ANSWER = "no answer";
 
@@ -192,13 +193,11 @@ abstract class RegisterScript {
   }
 
   static Request once(Request request, long idempotency) {
-    return new Request(
-        request.operation(),
-        request.ack(),
-        idempotency,
-        request.ttlMillis(),
-        request.timeoutMillis(),
-        request.namesCondition());
+    return request.identifiedBy(idempotency, 0);
+  }
+
+  static Request inSession(Request request, long sequence) {
+    return request.identifiedBy(-1, sequence);
   }
 
   static Request add(long amount) {

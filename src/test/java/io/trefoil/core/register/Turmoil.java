@@ -181,7 +181,7 @@ final class Turmoil
     var refused = new ChangeResult.Refused(Optional.empty());
     List<StoredOutcome> outcomes =
         LongStream.rangeClosed(1, 16)
-            .mapToObj(i -> new StoredOutcome(-i, 0, WALL_MILLIS + 600_000, refused))
+            .mapToObj(i -> new StoredOutcome(-i, 0, 0, WALL_MILLIS + 600_000, refused))
             .toList();
     Register full =
         Register.accepting(
@@ -428,7 +428,12 @@ final class Turmoil
     void repeat(Repeated write) {
       long request = ++requests;
       repeated.put(request, write);
-      ask(request, requestOf(write.call(), write.operation(), write.call() + 1));
+      Request plain = requestOf(write.call(), write.operation(), write.call() + 1);
+      // Two of three share a session. Their client does not wait, so it may supersede an open
+      // write.
+      ask(
+          request,
+          write.call() % 3 == 0 ? plain : plain.identifiedBy(Long.MAX_VALUE, write.call()));
     }
 
     /// Every eighth call waits for all voters.

@@ -79,7 +79,7 @@ class TurmoilTest {
 
   /// The same holds for these rules.
   @ParameterizedTest
-  @EnumSource(names = {"REMEMBER_REFUSALS", "ASK_IDEMPOTENCY_TABLE"})
+  @EnumSource(names = {"REMEMBER_REFUSALS", "ASK_IDEMPOTENCY_TABLE", "REFUSE_SUPERSEDED"})
   void theCheckNoticesAnOperationWithTwoOutcomes(Rule rule) {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));
     assertTrue(

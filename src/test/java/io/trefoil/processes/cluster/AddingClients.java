@@ -7,6 +7,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Transport;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class AddingClients implements AutoCloseable {
 
   private void add(URI node, HttpCall call) {
     while (!isStopped) {
-      switch (store.transport().send(node, call)) {
+      switch (store.unwrap(Transport.class).send(node, call)) {
         case Answer.Done done ->
             sums.add(Long.valueOf(new String(done.body(), StandardCharsets.US_ASCII)));
         case Answer.Failed(var problem) ->

@@ -1,12 +1,12 @@
 package io.trefoil.processes.cluster;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.OutcomeKind;
-import io.trefoil.client.http.RequestProblem;
 import io.trefoil.client.http.Transport;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ public final class CheckingClients implements AutoCloseable {
     this.name = name;
     this.keysOfEach = keysOfEach;
     List<URI> uris = Arrays.stream(endpoints.split(",")).map(Endpoint::parse).toList();
-    this.http = Trefoil.builder().endpoints(uris).timeout(answer).build().transport();
+    this.http = Trefoil.builder().endpoints(uris).timeout(answer).build().unwrap(Transport.class);
     for (int i = 0; i < CLIENTS; i++) {
       known.add(new TreeMap<>());
     }
@@ -176,7 +176,7 @@ public final class CheckingClients implements AutoCloseable {
     int earlierErrors = errors.size();
     Queue<String> wrongReads = new ConcurrentLinkedQueue<>();
     try (Trefoil one = Trefoil.builder().endpoints(endpoint).timeout(http.timeout()).build()) {
-      Transport node = one.transport();
+      Transport node = one.unwrap(Transport.class);
       each(
           client ->
               known

@@ -7,6 +7,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.Watch;
 import io.trefoil.client.WatchListener;
+import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class WatchingClient implements AutoCloseable, WatchListener {
   @Override
   public void onBegin() {
     Optional<Map<String, String>> keys = Optional.empty();
-    while (keys.isEmpty() && !client.transport().isClosed()) {
+    while (keys.isEmpty() && !client.unwrap(Transport.class).isClosed()) {
       keys = list();
     }
     synchronized (copy) {

@@ -89,6 +89,7 @@ record RegisterWords(Names names) {
       case Outcome.Reason.Late() -> "late";
       case Outcome.Reason.Overloaded() -> "overloaded";
       case Outcome.Reason.Forgotten() -> "forgotten";
+      case Outcome.Reason.Superseded() -> "superseded";
       case Outcome.Reason.TimeUnknown _ -> "the time is unknown";
       case Outcome.Reason.DiskFull(var full) -> "no space on " + names.nodes(full);
     };

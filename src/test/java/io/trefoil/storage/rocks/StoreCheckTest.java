@@ -55,7 +55,8 @@ class StoreCheckTest {
   @Test
   void anIdempotencyRowIsSoundAndLeavesNothingInTheIndex() throws IOException {
     Register row =
-        IdempotencyRow.of(new StoredOutcome(7, 8, 200, new ChangeResult.Refused(Optional.empty())));
+        IdempotencyRow.of(
+            new StoredOutcome(7, 0, 8, 200, new ChangeResult.Refused(Optional.empty())));
     Key key = IdempotencyRow.keyOf(new Key("a"), 7);
     commit(Samples.write(new Adopted(Samples.map(3))), register(key.text(), row));
     assertEquals(List.of(), inspect().messages());

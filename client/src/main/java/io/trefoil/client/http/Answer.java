@@ -1,8 +1,12 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.client.RequestProblem;
+import io.trefoil.client.Response;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The result of an HTTP request after all retries: {@link Done} or {@link Failed}. */
 public sealed interface Answer {
@@ -13,41 +17,46 @@ public sealed interface Answer {
    */
   String COORDINATOR = "Trefoil-Coordinator";
 
+  /** This answer, or else the exception for its problem. */
+  default <E extends Exception> Done orElseThrow(Function<RequestProblem, E> exception) throws E {
+    if (this instanceof Failed failed) {
+      throw exception.apply(failed.problem());
+    }
+    return (Done) this;
+  }
+
   /** The request succeeded. */
-  final class Done implements Answer {
+  final class Done implements Answer, Response {
     private final URI endpoint;
     private final HttpResponse<byte[]> response;
-    private volatile JsonNode json;
+    private volatile @Nullable JsonNode json;
 
     Done(URI endpoint, HttpResponse<byte[]> response) {
       this.endpoint = endpoint;
       this.response = response;
     }
 
-    /** The node that answered. */
+    @Override
     public URI endpoint() {
       return endpoint;
     }
 
-    /** The HTTP status, 200 to 299. */
+    @Override
     public int status() {
       return response.statusCode();
     }
 
-    /** A header's value; empty text if it has none. */
+    @Override
     public String header(String name) {
       return response.headers().firstValue(name).orElse("");
     }
 
-    /** The body. It must not be changed. */
+    @Override
     public byte[] body() {
       return response.body();
     }
 
-    /**
-     * The body as JSON; Jackson's {@code MissingNode} if it is not JSON. See {@link
-     * HttpCall#expecting}.
-     */
+    @Override
     public JsonNode json() {
       if (json == null) {
         json = Json.parse(body());

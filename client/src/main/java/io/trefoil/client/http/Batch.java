@@ -3,6 +3,8 @@ package io.trefoil.client.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.http.HttpCall.Repeat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +87,16 @@ final class Batch {
     document.putArray("operations").addAll(operations);
     return HttpCall.of("POST", path, Json.bytes(document))
         .with("Content-Type", "application/json")
+        .on(keysOf(operations))
         .taking(NODE_TIME);
+  }
+
+  /**
+   * The keys, sorted so that transactions on the same keys go to the same node, which can group
+   * them.
+   */
+  static List<String> keysOf(List<? extends JsonNode> operations) {
+    return operations.stream().map(each -> each.path("key").asText()).sorted().toList();
   }
 
   private boolean areReadsLeft() {
@@ -162,7 +173,7 @@ final class Batch {
     if (problem.outcome() == OutcomeKind.NONE && has(i, OutcomeKind.UNKNOWN)) {
       known = problem(i);
     } else if (problem.outcome() == OutcomeKind.UNKNOWN && isRead(operations.get(i))) {
-      known = problem.with(OutcomeKind.NONE, problem.detail());
+      known = Problems.with(problem, OutcomeKind.NONE, problem.detail());
     }
     results[i] = new KeyResult.Failed(known, Math.max(0, failover.attempts() - 1));
   }

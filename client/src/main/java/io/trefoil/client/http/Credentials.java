@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The token and the extra headers that go with every request. Error messages never show their
@@ -112,8 +113,19 @@ public final class Credentials {
     return token.isPresent() || has("Authorization") || has("Proxy-Authorization");
   }
 
+  /**
+   * Whether requests carry nothing that could be a secret, such as an application's own header for
+   * a proxy.
+   */
+  boolean areAnonymous() {
+    List<String> current = headers;
+    return token.isEmpty()
+        && IntStream.range(0, current.size() / 2)
+            .allMatch(i -> current.get(2 * i).toLowerCase(Locale.ROOT).startsWith("trefoil-"));
+  }
+
   boolean has(String header) {
-    return headers.stream().anyMatch(header::equalsIgnoreCase);
+    return !headers.isEmpty() && headers.stream().anyMatch(header::equalsIgnoreCase);
   }
 
   void addTo(HttpRequest.Builder request) {

@@ -6,8 +6,10 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Parses the addresses of nodes' HTTP APIs, and builds requests to them. */
@@ -109,6 +111,16 @@ public final class Endpoint {
     return THIS_MACHINE.matcher(endpoint.getRawAuthority()).matches()
         ? List.of()
         : addresses(endpoint, resolver).skip(1).toList();
+  }
+
+  /** The endpoint itself, and at each address that its host has. */
+  static Set<URI> resolved(URI endpoint) {
+    try {
+      return Stream.concat(Stream.of(endpoint), addresses(endpoint, InetAddress::getAllByName))
+          .collect(Collectors.toSet());
+    } catch (UnknownHostException e) {
+      return Set.of(endpoint);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.RequestProblem;
 
 /** Receives the server-sent events of {@link Transport#follow}, on the thread that called it. */
 @FunctionalInterface

@@ -2,6 +2,7 @@ package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.RequestProblem;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -69,7 +69,7 @@ final class EventStream {
           problems.put(node, problem);
         }
         if (problems.keySet().containsAll(nodes.all)) {
-          beginOutage(RequestProblem.mostTelling(problems.values()));
+          beginOutage(Problems.mostTelling(problems.values()));
         }
       }
       Thread.sleep(RetryPolicy.pause(failedRounds++, requestedPause).toMillis());
@@ -126,8 +126,8 @@ final class EventStream {
 
     /** Reads to the end, and says what ended it. */
     RequestProblem read(Duration timeout) throws InterruptedException {
-      Future<?> task =
-          nodes.start(
+      Attempt attempt =
+          nodes.open(
               node,
               lastId.isEmpty() ? call : call.with("Last-Event-ID", lastId),
               this::body,
@@ -136,7 +136,7 @@ final class EventStream {
         return readLines(timeout.compareTo(longestSilence) < 0 ? timeout : longestSilence);
       } finally {
         subscription.thenAccept(Flow.Subscription::cancel);
-        task.cancel(true);
+        attempt.cancel();
       }
     }
 
@@ -194,8 +194,7 @@ final class EventStream {
         beginOutage(
             sign == Node.Sign.NONE
                 ? ProblemReader.late(node.endpoint, call)
-                : RequestProblem.notDone(
-                    "not-ready", node.endpoint + " is not ready", node.endpoint));
+                : Problems.notDone("not-ready", node.endpoint + " is not ready", node.endpoint));
       }
     }
 

@@ -1,7 +1,9 @@
 package io.trefoil.client.http;
 
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import io.trefoil.client.http.HttpCall.Repeat;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -89,7 +90,7 @@ final class Failover {
   /** The attempts whose answer has not been handled yet, oldest first. */
   private final List<Attempt> open = new ArrayList<>();
 
-  private final BlockingQueue<Attempt> answered = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Answered> answered = new LinkedBlockingQueue<>();
 
   /** For each node, the most informative failure after which it had certainly done nothing. */
   private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
@@ -99,8 +100,13 @@ final class Failover {
   /** The nodes of the client when this request last looked. */
   private List<Node> known;
 
+  // Both are set when a request is sent, before anything reads them.
+  @SuppressWarnings("NullAway.Init")
   private HttpCall call;
+
+  @SuppressWarnings("NullAway.Init")
   private Attempt last;
+
   private int attempts;
   private int rounds;
   private long pauseEnd = System.nanoTime();
@@ -120,18 +126,7 @@ final class Failover {
   /** The last failure with an unknown outcome in the current {@link #send}. */
   private Optional<RequestProblem> doubt = Optional.empty();
 
-  private static final class Attempt {
-    final long startedAt = System.nanoTime();
-    final Node node;
-    final boolean hasToken;
-    Future<?> task;
-    Answer answer;
-
-    Attempt(Node node, boolean hasToken) {
-      this.node = node;
-      this.hasToken = hasToken;
-    }
-  }
+  private record Answered(Attempt attempt, Answer answer) {}
 
   Failover(Nodes nodes, List<Node> firstRound, RetryPolicy policy, Optional<Throttle> throttle) {
     this.nodes = nodes;
@@ -164,7 +159,10 @@ final class Failover {
   Answer sendParts(HttpCall request) {
     long begun = System.nanoTime();
     Answer answer = answerTo(request);
-    nodes.observer.onAnswer(request, answer, Duration.ofNanos(System.nanoTime() - begun));
+    nodes.observer.onAnswer(
+        request.isRead(),
+        answer instanceof Answer.Failed failed ? Optional.of(failed.problem()) : Optional.empty(),
+        Duration.ofNanos(System.nanoTime() - begun));
     return answer;
   }
 
@@ -193,7 +191,7 @@ final class Failover {
    * the write. Other problems are returned unchanged.
    */
   RequestProblem withDoubt(RequestProblem problem) {
-    return doubt.map(problem::after).orElse(problem);
+    return doubt.map(earlier -> Problems.after(earlier, problem)).orElse(problem);
   }
 
   /**
@@ -247,12 +245,12 @@ final class Failover {
         return Optional.empty();
       }
       long pause = pauseEnd - System.nanoTime();
-      Attempt attempt =
+      Answered next =
           answered.poll(
               Math.min(left(), pause > 0 ? Math.min(pause, Node.TICK) : Node.TICK),
               TimeUnit.NANOSECONDS);
-      if (attempt != null && open.remove(attempt) && settles(attempt)) {
-        return Optional.of(attempt.answer);
+      if (next != null && open.remove(next.attempt) && settles(next.attempt, next.answer)) {
+        return Optional.of(next.answer);
       }
     }
   }
@@ -260,6 +258,9 @@ final class Failover {
   /** Begins another attempt if one is due. Returns false if no further attempt may begin. */
   private boolean advance() throws InterruptedException {
     addNewNodes();
+    // A retry that has waited for a connection must not be sent after the idempotency time.
+    boolean isTooLate = (inDoubtSince.isPresent() || open.size() > 1) && !mayRepeat();
+    open.removeIf(each -> (isTooLate || isStuck(each)) && withdraw(each));
     if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
       return false;
     }
@@ -390,7 +391,7 @@ final class Failover {
         nodes.credentials.has(HttpCall.DEADLINE)
             ? Duration.ofSeconds(HttpCall.MAX_DEADLINE_SECONDS)
             : call.nodeTime();
-    return System.nanoTime() - attempt.startedAt > usual.plusSeconds(1).toNanos() * open.size();
+    return attempt.nanosUnderWay() > usual.plusSeconds(1).toNanos() * open.size();
   }
 
   /**
@@ -398,7 +399,7 @@ final class Failover {
    * that attempt is overdue.
    */
   private void beginRound() {
-    round.addAll(nodes.order(policy.isBulk()));
+    round.addAll(nodes.order(call.keys(), policy.isBulk()));
     open.stream()
         .filter(attempt -> !isOverdue(attempt))
         .forEach(attempt -> round.remove(attempt.node));
@@ -485,31 +486,25 @@ final class Failover {
   private void start(Attempt attempt) {
     attempts++;
     open.add(attempt);
-    attempt.task =
-        nodes.start(
-            attempt.node,
-            call,
-            BodyHandlers.ofByteArray(),
-            answer -> {
-              attempt.answer = answer;
-              answered.add(attempt);
-            });
+    nodes.start(attempt, call, answer -> answered.add(new Answered(attempt, answer)));
   }
 
   /**
    * Handles the answer to an attempt, and returns whether it ends the request: it is a success, a
    * refusal, or a failure that a retry cannot fix.
    */
-  private boolean settles(Attempt attempt) {
+  private boolean settles(Attempt attempt, Answer answer) {
     last = attempt;
-    if (!(attempt.answer instanceof Answer.Failed failed)
+    if (!(answer instanceof Answer.Failed failed)
         || failed.problem().outcome() == OutcomeKind.REFUSED) {
-      nodes.stayWith(attempt.node, System.nanoTime() - attempt.startedAt);
+      nodes.stayWith(attempt.node, attempt.nanosUnderWay());
       return true;
     }
     RequestProblem problem = failed.problem();
     note(attempt, problem);
-    if (problem.document().isMissingNode() && !problem.isOfClient()) {
+    if (problem.document().isMissingNode()
+        ? !problem.isOfClient()
+        : problem.name().equals("not-ready")) {
       attempt.node.suspect();
     }
     // A connect timeout also occurs when this process was stalled. Nothing was sent, so if this was
@@ -537,7 +532,7 @@ final class Failover {
     problems.merge(
         attempt.node,
         problem,
-        (earlier, later) -> earlier.weight() > later.weight() ? earlier : later);
+        (earlier, later) -> Problems.weight(earlier) > Problems.weight(later) ? earlier : later);
     if (problem.status() != 0) {
       failureNanos = System.nanoTime() - attempt.startedAt;
     }
@@ -545,7 +540,7 @@ final class Failover {
     if (problem.status() == 429) {
       attempt.node.pause(problem.retryAfter());
     }
-    if (problem.isOverload() && throttle.isPresent()) {
+    if (Problems.isOverload(problem) && throttle.isPresent()) {
       throttle.get().refused(attempt.startedAt);
       restartTimeouts(System.nanoTime() - throttle.get().sinceProgress().toNanos());
     }
@@ -559,9 +554,29 @@ final class Failover {
     }
   }
 
+  /** Gives up an attempt if it still waits for a connection. That leaves no doubt. */
+  private boolean withdraw(Attempt attempt) {
+    if (!attempt.withdraw()) {
+      return false;
+    }
+    if (attempt.hasToken) {
+      nodes.budget.giveBack();
+    }
+    URI endpoint = attempt.node.endpoint;
+    problems.putIfAbsent(
+        attempt.node,
+        nodes.lacksQuorum(call)
+            ? Problems.notDone(
+                "quorum-unavailable", "too few replicas of the key are alive", endpoint)
+            : Problems.notDone(
+                "timeout", "all connections to " + endpoint + " were in use", endpoint));
+    return true;
+  }
+
   private void abandonOpenAttempts() {
+    open.removeIf(this::withdraw);
     for (Attempt attempt : open) {
-      attempt.task.cancel(true);
+      attempt.cancel();
       // Suspect the node, so that the next request begins elsewhere even if the timeout is too
       // short for a probe to fail.
       if (left() <= 0 || isOverdue(attempt)) {
@@ -578,7 +593,7 @@ final class Failover {
             .<Answer>map(Answer.Failed::new)
             .orElseGet(
                 () -> own("timeout", "the time was over before a node could take the request"))
-        : new Answer.Failed(RequestProblem.mostTelling(problems.values()));
+        : new Answer.Failed(Problems.mostTelling(problems.values()));
   }
 
   /**
@@ -586,9 +601,14 @@ final class Failover {
    * outcome is unknown.
    */
   private Answer own(String name, String detail) {
-    RequestProblem problem = RequestProblem.notDone(name, detail, nodes.all.get(0).endpoint);
+
     boolean isInDoubt = !call.isRead() && (doubt.isPresent() || !open.isEmpty());
-    return new Answer.Failed(isInDoubt ? problem.with(OutcomeKind.UNKNOWN, detail) : problem);
+    return new Answer.Failed(
+        Problems.noticed(
+            name,
+            isInDoubt ? OutcomeKind.UNKNOWN : OutcomeKind.NONE,
+            detail,
+            nodes.all.get(0).endpoint));
   }
 
   private long left() {

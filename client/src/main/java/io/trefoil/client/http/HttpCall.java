@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * One HTTP request, which can be sent to any node. Immutable. Paths are percent-encoded ({@link
@@ -48,6 +47,7 @@ public final class HttpCall {
   private final byte[] body;
   private final Map<String, String> headers = new LinkedHashMap<>();
   private Repeat repeat;
+  private List<String> keys = List.of();
   private Duration nodeTime = Duration.ofSeconds(2);
   private Optional<List<String>> fields = Optional.empty();
 
@@ -92,14 +92,14 @@ public final class HttpCall {
    * A transaction that is safe to retry: it only reads, or it has an Idempotency-Key.
    *
    * @param operations JSON objects as {@code POST /v1/kv:transaction} takes them
-   * @param idempotencyKey empty for a random one
+   * @param idempotencyKey empty to get one from {@link Transport#send(HttpCall)}
    */
   public static HttpCall transaction(
       List<? extends JsonNode> operations, Optional<String> idempotencyKey) {
     HttpCall call = Batch.post("/v1/kv:transaction", operations).expecting("outcomes");
     return operations.stream().allMatch(Batch::isRead)
         ? call.repeated(Repeat.READ)
-        : call.with(IDEMPOTENCY_KEY, idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
+        : idempotencyKey.map(given -> call.with(IDEMPOTENCY_KEY, given)).orElse(call);
   }
 
   /**
@@ -144,12 +144,24 @@ public final class HttpCall {
     return call;
   }
 
+  /** Returns a copy that names the keys which the request uses. The first one decides its route. */
+  public HttpCall on(List<String> used) {
+    HttpCall call = repeated(repeat);
+    call.keys = used;
+    return call;
+  }
+
+  List<String> keys() {
+    return keys;
+  }
+
   /** Returns a copy with another rule for retries. */
   public HttpCall repeated(Repeat rule) {
     HttpCall call = of(method, path, body);
     call.headers.putAll(headers);
     call.nodeTime = nodeTime;
     call.fields = fields;
+    call.keys = keys;
     call.repeat = rule;
     return call;
   }
@@ -207,6 +219,9 @@ public final class HttpCall {
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
     credentials.addTo(request);
     headers.forEach(request::setHeader);
+    if (node.isLearned()) {
+      request.setHeader("Trefoil-Cluster", node.cluster);
+    }
     return request;
   }
 

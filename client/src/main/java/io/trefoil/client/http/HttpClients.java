@@ -74,7 +74,7 @@ final class HttpClients {
         .connectTimeout(TLS_CONNECT_TIMEOUT);
   }
 
-  private static boolean hasTls(URI endpoint) {
+  static boolean hasTls(URI endpoint) {
     return endpoint.getScheme().equals("https");
   }
 

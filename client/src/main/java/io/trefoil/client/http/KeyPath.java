@@ -1,7 +1,7 @@
 package io.trefoil.client.http;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.HexFormat;
 
 /**
  * Writes keys and other texts into URLs. All bytes except the unreserved characters of RFC 3986 are
@@ -11,6 +11,7 @@ import java.util.Arrays;
 public final class KeyPath {
 
   private static final String UNRESERVED = "-._~";
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private KeyPath() {}
 
@@ -50,8 +51,8 @@ public final class KeyPath {
   }
 
   private static boolean fitsPath(String key) {
-    return Arrays.stream(key.split("/", -1))
-        .noneMatch(segment -> segment.isEmpty() || segment.equals(".") || segment.equals(".."));
+    String path = "/" + key + "/";
+    return !path.contains("//") && !path.contains("/./") && !path.contains("/../");
   }
 
   private static String encode(String text, String alsoPlain) {
@@ -60,7 +61,7 @@ public final class KeyPath {
       if (isPlain((char) (b & 0xff), alsoPlain)) {
         encoded.append((char) b);
       } else {
-        encoded.append(String.format("%%%02X", b));
+        HEX.toHexDigits(encoded.append('%'), b);
       }
     }
     return encoded.toString();

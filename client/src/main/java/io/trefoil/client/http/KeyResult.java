@@ -1,6 +1,7 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.client.RequestProblem;
 
 /** How one operation of a batch ended. */
 public sealed interface KeyResult {

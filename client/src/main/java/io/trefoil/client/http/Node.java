@@ -3,9 +3,13 @@ package io.trefoil.client.http;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -30,6 +34,11 @@ final class Node {
   /** How often a waiting request or watch checks its node, in nanoseconds. */
   static final long TICK = TimeUnit.MILLISECONDS.toNanos(100);
 
+  private static final long UNMEASURED = TimeUnit.HOURS.toNanos(1);
+
+  /** A few milliseconds of a round trip are noise. */
+  private static final long NOISE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
   /** What a probe has found. */
   enum Sign {
     READY,
@@ -44,6 +53,32 @@ final class Node {
 
   /** The endpoint as the application gave it. */
   final URI configured;
+
+  /**
+   * For an address that {@link Discovery} has learned, the id of its cluster. Otherwise empty text.
+   */
+  final String cluster;
+
+  /** Limits the requests that are open at this node, each of which needs a connection. */
+  final Executor lane;
+
+  /** The name of the member that answered here last; empty text before the first answer. */
+  volatile String name = "";
+
+  /**
+   * Whether its last answer to a probe was that it is not ready. It may serve requests all the
+   * same.
+   */
+  volatile boolean isUnready;
+
+  /**
+   * The shortest of the {@link #probeNanos}. The others may have waited for a handshake or a busy
+   * processor.
+   */
+  private volatile long roundTripNanos = UNMEASURED;
+
+  @GuardedBy("this")
+  private final Deque<Long> probeNanos = new ArrayDeque<>(Collections.nCopies(3, UNMEASURED));
 
   /** From which {@link System#nanoTime} on a request looks up the addresses of the name again. */
   volatile long nextLookupAt = System.nanoTime();
@@ -67,10 +102,17 @@ final class Node {
   private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
-    this(endpoint, endpoint, prober);
+    this(endpoint, endpoint, "", Runnable::run, prober);
   }
 
-  Node(URI endpoint, URI configured, Function<Node, CompletableFuture<Sign>> prober) {
+  Node(
+      URI endpoint,
+      URI configured,
+      String cluster,
+      Executor lane,
+      Function<Node, CompletableFuture<Sign>> prober) {
+    this.cluster = cluster;
+    this.lane = lane;
     this.configured = configured;
     this.endpoint = endpoint;
     this.prober = prober;
@@ -79,6 +121,39 @@ final class Node {
   /** Whether this is a further address of the host name of a configured endpoint. */
   boolean isAlternate() {
     return !endpoint.equals(configured);
+  }
+
+  /** Whether routed requests come here only if all other nodes fail them. */
+  boolean isAvoided() {
+    return isSuspect || isUnready;
+  }
+
+  boolean isLearned() {
+    return !cluster.isEmpty();
+  }
+
+  /** Whether the application has given exactly this endpoint. */
+  boolean isConfigured() {
+    return !isAlternate() && !isLearned();
+  }
+
+  /** Records how long a successful probe has taken. */
+  synchronized void measured(long nanos) {
+    probeNanos.removeFirst();
+    probeNanos.addLast(nanos);
+    roundTripNanos = Collections.min(probeNanos);
+  }
+
+  long roundTripNanos() {
+    return roundTripNanos;
+  }
+
+  /**
+   * Whether the node is much slower to reach than the nearest one, by the rule that nodes apply to
+   * each other.
+   */
+  boolean isFar(long nearestNanos) {
+    return roundTripNanos / 3 - NOISE_NANOS > nearestNanos;
   }
 
   /** Records that the node has just answered a request or a probe. */

@@ -1,6 +1,8 @@
 package io.trefoil.client.http;
 
+import io.trefoil.client.RequestObserver;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -14,13 +16,15 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** The connections and threads of one client, and the order in which it asks the nodes. */
@@ -37,10 +41,21 @@ final class Nodes {
   /** Longer answers count as this long, so that one long poll does not delay later failovers. */
   private static final long MAX_LATENCY_NANOS = Duration.ofSeconds(2).toNanos();
 
-  /** The configured endpoints, and then the alternate addresses of their names. */
+  /**
+   * The connections for requests, which the nodes share evenly. Most systems let a process open
+   * 1,024 files.
+   */
+  private static final int CONNECTIONS = 384;
+
+  private static final int CONNECTIONS_WITHOUT_QUORUM = 32;
+
+  /**
+   * The configured endpoints, and then the alternate addresses of their names and the learned ones.
+   */
   volatile List<Node> all;
 
   final RetryBudget budget;
+  final Sessions sessions = new Sessions();
   final RequestObserver observer;
   final Credentials credentials;
   final InstantSource wallClock;
@@ -53,6 +68,15 @@ final class Nodes {
 
   private final HttpClients http;
   private final Threads threads = new Threads();
+  private final Discovery discovery = new Discovery(this, threads);
+  private final boolean isRouting;
+
+  /**
+   * A request for a key without a quorum keeps its connection for seconds, so such requests get
+   * only a few.
+   */
+  private final Lane withoutQuorum = new Lane(() -> CONNECTIONS_WITHOUT_QUORUM, threads);
+
   private final AtomicInteger nextNode = new AtomicInteger();
   private final AtomicLong latency = new AtomicLong();
   private volatile Node current;
@@ -63,20 +87,83 @@ final class Nodes {
       Optional<SSLContext> tls,
       InstantSource wallClock,
       RetryBudget budget,
-      RequestObserver observer) {
+      RequestObserver observer,
+      boolean isRouting) {
+    this.isRouting = isRouting;
     this.observer = observer;
     this.budget = budget;
-    this.all = endpoints.stream().map(endpoint -> new Node(endpoint, this::probe)).toList();
+    this.all = endpoints.stream().map(endpoint -> newNode(endpoint, endpoint, "")).toList();
     this.current = all.get(0);
     this.credentials = credentials;
     this.wallClock = wallClock;
     this.http = new HttpClients(endpoints, tls);
   }
 
+  Node newNode(URI endpoint, URI configured, String cluster) {
+    return new Node(
+        endpoint,
+        configured,
+        cluster,
+        new Lane(() -> 1 + CONNECTIONS / all.size(), threads),
+        this::probe);
+  }
+
+  synchronized void add(Node node) {
+    if (all.stream().noneMatch(each -> each.endpoint.equals(node.endpoint))) {
+      all = Stream.concat(all.stream(), Stream.of(node)).toList();
+    }
+  }
+
+  synchronized void removeIf(Predicate<Node> which) {
+    all = all.stream().filter(which.negate()).toList();
+  }
+
   /**
-   * The order of the nodes for one round. It begins with the node that served last, or with
-   * round-robin at the next node in the list. Suspect nodes come last. Round-robin also probes
-   * them, so that a node that has recovered gets requests again.
+   * The order of the nodes for one round of a request on these keys: the proposer of the first key,
+   * and then the others in turn. Far nodes come after them, and suspect nodes last.
+   */
+  List<Node> order(List<String> keys, boolean isBulk) {
+    Routes routes = discovery.routes();
+    if (!routes.areKnown()) {
+      return order(isBulk);
+    }
+    String proposer = keys.isEmpty() ? "" : routes.proposerOf(keys.get(0));
+    List<Node> near = new ArrayList<>();
+    List<Node> others = new ArrayList<>();
+    List<Node> known = all;
+    long nearest = Long.MAX_VALUE;
+    for (Node node : known) {
+      nearest = node.isAvoided() ? nearest : Math.min(nearest, node.roundTripNanos());
+    }
+    for (Node node : known) {
+      if (node.isAvoided()) {
+        others.add(node);
+      } else if (node.isFar(nearest)) {
+        others.add(0, node);
+      } else {
+        near.add(node);
+      }
+    }
+    Collections.rotate(near, nextNode.getAndIncrement());
+    for (int i = 0; i < near.size(); i++) {
+      if (near.get(i).name.equals(proposer)) {
+        Collections.swap(near, 0, i);
+        break;
+      }
+    }
+    near.addAll(others);
+    return near;
+  }
+
+  /** Whether the routes say that one of the request's keys has no quorum. */
+  boolean lacksQuorum(HttpCall call) {
+    return discovery.routes().lacksQuorum(call.keys());
+  }
+
+  /**
+   * The order of the nodes for a watch, or without routes. It begins with the node that served
+   * last, or with round-robin at the next node in the list. Suspect nodes come last. Round-robin
+   * also probes them, so that a node that has recovered gets requests again.
    */
   List<Node> order(boolean isRoundRobin) {
     List<Node> known = all;
@@ -97,7 +184,10 @@ final class Nodes {
   /** Records that a node has served a request in this many nanoseconds. */
   void stayWith(Node node, long nanos) {
     node.heard();
-    current = node;
+    // With routes, this keeps the watches of a client together at one node.
+    if (!discovery.routes().areKnown() || current.isSuspect()) {
+      current = node;
+    }
     latency.updateAndGet(mean -> mean + (Math.min(nanos, MAX_LATENCY_NANOS) - mean) / 4);
   }
 
@@ -107,13 +197,37 @@ final class Nodes {
   }
 
   /**
-   * Sends a request once. Cancelling the returned task closes its connection.
+   * Sends a request once, as soon as a connection is free.
    *
    * <p>It takes a thread of this client. {@link HttpClient#sendAsync} would depend on the JVM's
    * common pool, which the application may have filled.
    */
-  Future<?> start(Node node, HttpCall call, BodyHandler<byte[]> body, Consumer<Answer> then) {
-    return threads.submit(() -> then.accept(ask(node, call, body)));
+  void start(Attempt attempt, HttpCall call, Consumer<Answer> then) {
+    Runnable send =
+        () -> attempt.send(() -> then.accept(ask(attempt.node, call, BodyHandlers.ofByteArray())));
+    attempt.node.lane.execute(
+        () -> {
+          if (lacksQuorum(call)) {
+            withoutQuorum.execute(send);
+          } else {
+            send.run();
+          }
+        });
+  }
+
+  /** Opens a stream, which does not count against the limit on connections. */
+  Attempt open(Node node, HttpCall call, BodyHandler<byte[]> body, Consumer<Answer> then) {
+    var attempt = new Attempt(node, false);
+    threads.execute(() -> attempt.send(() -> then.accept(ask(node, call, body))));
+    return attempt;
+  }
+
+  /** Sends a short request for the client's own needs, on this thread. */
+  HttpResponse<byte[]> inquire(Node node, HttpCall call) throws IOException, InterruptedException {
+    return send(
+        node,
+        call.to(node, credentials).timeout(PROBE_TIMEOUT).build(),
+        BodyHandlers.ofByteArray());
   }
 
   private Answer ask(Node node, HttpCall call, BodyHandler<byte[]> body) {
@@ -124,6 +238,9 @@ final class Nodes {
         response = send(node, call.to(node, credentials).build(), body);
       }
       Answer answer = ProblemReader.answer(node.endpoint, call, response);
+      if (node.isLearned()) {
+        return ProblemReader.ofLearned(call, answer);
+      }
       return node.isAlternate() ? ProblemReader.ofAlternate(answer) : answer;
     } catch (IOException e) {
       return new Answer.Failed(ProblemReader.of(node.endpoint, call, e));
@@ -136,12 +253,23 @@ final class Nodes {
 
   private <T> HttpResponse<T> send(Node node, HttpRequest request, BodyHandler<T> body)
       throws IOException, InterruptedException {
-    if (!node.isAlternate() && System.nanoTime() - node.nextLookupAt >= 0) {
+    if (isClosed()) {
+      throw new InterruptedException();
+    }
+    if (node.isLearned() && !HttpClients.hasTls(node.endpoint) && !credentials.areAnonymous()) {
+      throw new ConnectException("without TLS, credentials go only to configured addresses");
+    }
+    if (node.isConfigured() && System.nanoTime() - node.nextLookupAt >= 0) {
       lookUp(node.configured);
       node.nextLookupAt = System.nanoTime() + LOOKUP_NANOS;
     }
     try {
-      return http.of(node).send(request, body);
+      HttpResponse<T> response = http.of(node).send(request, body);
+      if (isRouting && response.headers().firstValue("Trefoil-Epoch").isPresent()) {
+        node.name = response.headers().firstValue(Answer.COORDINATOR).orElse("");
+        discovery.refreshIfDue();
+      }
+      return response;
     } catch (IllegalArgumentException malformedAnswer) {
       throw new IOException(malformedAnswer);
     }
@@ -168,13 +296,13 @@ final class Nodes {
         next.add(node);
       }
     }
-    added.forEach(address -> next.add(new Node(address, endpoint, this::probe)));
+    added.forEach(address -> next.add(newNode(address, endpoint, "")));
     all = List.copyOf(next);
   }
 
   private CompletableFuture<Node.Sign> probe(Node node) {
     var sign = new CompletableFuture<Node.Sign>();
-    threads.submit(
+    threads.execute(
         () -> {
           try {
             sign.complete(isReady(node) ? Node.Sign.READY : Node.Sign.DOWN);
@@ -189,9 +317,13 @@ final class Nodes {
   }
 
   private boolean isReady(Node node) throws IOException, InterruptedException {
-    var request =
-        HttpCall.of("OPTIONS", "/", new byte[0]).to(node, credentials).timeout(PROBE_TIMEOUT);
-    HttpResponse<Void> response = send(node, request.build(), BodyHandlers.discarding());
+    long begun = System.nanoTime();
+    HttpResponse<byte[]> response = inquire(node, HttpCall.of("OPTIONS", "/", new byte[0]));
+    if (node.isLearned() && !ProblemReader.isSuccess(response.statusCode(), response.headers())) {
+      node.isUnready = true;
+      node.suspect();
+      return false;
+    }
     response
         .headers()
         .firstValue("Trefoil-Idempotency-Time")
@@ -200,11 +332,13 @@ final class Nodes {
             time ->
                 idempotencyTime =
                     Optional.of(Duration.ofMillis(Long.parseLong(time.replace("ms", "")))));
-    if (response.statusCode() >= 502) {
+    node.isUnready = response.statusCode() >= 502;
+    if (node.isUnready) {
       node.suspect();
       return false;
     }
     idempotencyTime = idempotencyTime.or(() -> Optional.of(USUAL_IDEMPOTENCY_TIME));
+    node.measured(System.nanoTime() - begun);
     node.heard();
     return true;
   }

@@ -2,6 +2,8 @@ package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.trefoil.client.OutcomeKind;
+import io.trefoil.client.RequestProblem;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -49,7 +51,7 @@ final class ProblemReader {
     return new Answer.Failed(
         json.path("type").asText().startsWith(PREFIX)
             ? of(endpoint, call.isRead(), json, retryAfter(response))
-            : foreign(endpoint, call, status).withRetryAfter(retryAfter(response)));
+            : Problems.withRetryAfter(foreign(endpoint, call, status), retryAfter(response)));
   }
 
   /**
@@ -61,7 +63,7 @@ final class ProblemReader {
     RequestProblem problem = of(endpoint, isRead, json, Duration.ZERO);
     boolean asksForPause =
         problem.status() == 429 || problem.status() == 503 && problem.isWorthRepeating();
-    return asksForPause ? problem.withRetryAfter(USUAL_RETRY_AFTER) : problem;
+    return asksForPause ? Problems.withRetryAfter(problem, USUAL_RETRY_AFTER) : problem;
   }
 
   /** Reads a problem document (RFC 9457). */
@@ -118,8 +120,8 @@ final class ProblemReader {
         "the client has failed, not the node: "
             + thrown
             + (first == thrown ? "" : ", caused by " + first);
-    return RequestProblem.notDone("client-error", detail, endpoint)
-        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), detail);
+    return Problems.noticed(
+        "client-error", outcome(call.isRead(), OutcomeKind.UNKNOWN), detail, endpoint);
   }
 
   /**
@@ -131,8 +133,25 @@ final class ProblemReader {
             && failed.problem().document().isMissingNode()
             && failed.problem().outcome() == OutcomeKind.NONE
         ? new Answer.Failed(
-            RequestProblem.notDone(
-                "unreachable", failed.problem().detail(), failed.problem().endpoint()))
+            Problems.notDone("unreachable", failed.problem().detail(), failed.problem().endpoint()))
+        : answer;
+  }
+
+  /**
+   * A learned address may have passed to another cluster or program, or may want a token that the
+   * configured ones do not. None of that must end the request.
+   */
+  static Answer ofLearned(HttpCall call, Answer answer) {
+    if (!(answer instanceof Answer.Failed failed)) {
+      return answer;
+    }
+    RequestProblem problem = failed.problem();
+    if (problem.document().isMissingNode()) {
+      return new Answer.Failed(
+          noAnswer(problem.endpoint(), call, "did not answer like a Trefoil node"));
+    }
+    return problem.status() == 401 || problem.status() == 421
+        ? new Answer.Failed(unreachable(problem.endpoint(), problem.detail()))
         : answer;
   }
 
@@ -145,8 +164,7 @@ final class ProblemReader {
   }
 
   private static RequestProblem unreachable(URI endpoint, String reason) {
-    return RequestProblem.notDone(
-        "unreachable", endpoint + " cannot be reached: " + reason, endpoint);
+    return Problems.notDone("unreachable", endpoint + " cannot be reached: " + reason, endpoint);
   }
 
   static RequestProblem late(URI endpoint, HttpCall call) {
@@ -155,8 +173,8 @@ final class ProblemReader {
 
   static RequestProblem noAnswer(URI endpoint, HttpCall call, String reason) {
     String detail = endpoint + " " + reason;
-    return RequestProblem.notDone("no-answer", detail, endpoint)
-        .with(outcome(call.isRead(), OutcomeKind.UNKNOWN), detail);
+    return Problems.noticed(
+        "no-answer", outcome(call.isRead(), OutcomeKind.UNKNOWN), detail, endpoint);
   }
 
   static RequestProblem foreign(URI endpoint, HttpCall call, int status) {

@@ -2,11 +2,9 @@ package io.trefoil.client.http;
 
 import java.lang.reflect.Method;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -19,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * thread, so that thousands of callers do not need thousands of platform threads. The client is
  * compiled for Java 17, and finds virtual threads by reflection.
  */
-final class Threads {
+final class Threads implements Executor {
   private static final String NAME = "trefoil-client";
   private static final int IDLE_SECONDS = 2;
   private static final Optional<Virtual> VIRTUAL = Virtual.find();
@@ -48,7 +46,12 @@ final class Threads {
 
   /** An unstarted daemon thread, which is virtual if the calling thread is. */
   static Thread newThread(Runnable work) {
-    if (!isCallerVirtual()) {
+    return isCallerVirtual() ? newLightThread(work) : newPlatformThread(work);
+  }
+
+  /** An unstarted daemon thread, which is virtual on Java 21 and later. */
+  static Thread newLightThread(Runnable work) {
+    if (VIRTUAL.isEmpty()) {
       return newPlatformThread(work);
     }
     Thread thread = VIRTUAL.orElseThrow().factory.newThread(work);
@@ -90,11 +93,12 @@ final class Threads {
    * Runs a task. After {@link #close} the task never runs, so whoever waits for its result must
    * also check {@link #isClosed}.
    */
-  Future<?> submit(Runnable task) {
+  @Override
+  public void execute(Runnable task) {
     try {
-      return (isCallerVirtual() ? virtual : platform).submit(task);
-    } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(e);
+      (isCallerVirtual() ? virtual : platform).execute(task);
+    } catch (RejectedExecutionException closed) {
+      // Whoever waits for the task notices that the client is closed.
     }
   }
 

@@ -25,6 +25,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the TLS contexts of a client. */
 public final class Tls {
@@ -59,7 +60,8 @@ public final class Tls {
   }
 
   /** A context with these managers, either of which may be null as for {@link SSLContext#init}. */
-  public static SSLContext context(KeyManager[] identity, TrustManager[] trust) {
+  public static SSLContext context(
+      KeyManager @Nullable [] identity, TrustManager @Nullable [] trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(identity, trust, null);
@@ -94,7 +96,8 @@ public final class Tls {
     }
   }
 
-  private static TrustManagerFactory newTrust(KeyStore store) throws GeneralSecurityException {
+  private static TrustManagerFactory newTrust(@Nullable KeyStore store)
+      throws GeneralSecurityException {
     TrustManagerFactory managers =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     managers.init(store);

@@ -1,12 +1,15 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.trefoil.client.RequestObserver;
+import io.trefoil.client.RequestProblem;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -38,6 +41,7 @@ public final class Transport implements AutoCloseable {
    * @param tls for https; empty for the default of the JVM
    * @param wallClock reveals that the machine was suspended ({@link Stopwatch}); normally {@link
    *     InstantSource#system}
+   * @param isRouting whether to learn the ring and further nodes ({@link Discovery})
    */
   public Transport(
       List<URI> endpoints,
@@ -45,10 +49,17 @@ public final class Transport implements AutoCloseable {
       Optional<SSLContext> tls,
       RetryPolicy policy,
       InstantSource wallClock,
-      RequestObserver observer) {
+      RequestObserver observer,
+      boolean isRouting) {
     this(
         new Nodes(
-            endpoints, credentials, tls, wallClock, new RetryBudget(System::nanoTime), observer),
+            endpoints,
+            credentials,
+            tls,
+            wallClock,
+            new RetryBudget(System::nanoTime),
+            observer,
+            isRouting),
         policy);
   }
 
@@ -63,6 +74,13 @@ public final class Transport implements AutoCloseable {
    */
   public static Thread newThread(Runnable work) {
     return Threads.newThread(work);
+  }
+
+  /**
+   * Like {@link #newThread}, for work that mostly waits. It is always virtual on Java 21 and later.
+   */
+  public static Thread newLightThread(Runnable work) {
+    return Threads.newLightThread(work);
   }
 
   /**
@@ -85,17 +103,26 @@ public final class Transport implements AutoCloseable {
 
   /** The nodes, in the order given. */
   public List<URI> endpoints() {
-    return nodes.all.stream()
-        .filter(node -> !node.isAlternate())
-        .map(node -> node.endpoint)
-        .toList();
+    return nodes.all.stream().filter(Node::isConfigured).map(node -> node.endpoint).toList();
   }
 
   /**
-   * Sends a request until it is done or refused, cannot be repeated safely, or its time is over.
+   * Sends a request until it is done or refused, cannot be repeated safely, or its time is over. A
+   * write that {@link HttpCall#on names its keys} gets an Idempotency-Key if it has none.
    */
   public Answer send(HttpCall call) {
-    return failover(Optional.empty()).send(call);
+    Failover failover = failover(call.keys(), Optional.empty());
+    return call.repeat() == HttpCall.Repeat.NEVER && !call.keys().isEmpty()
+        ? inSession(call.keys(), name -> failover.send(call.with(HttpCall.IDEMPOTENCY_KEY, name)))
+        : failover.send(call);
+  }
+
+  /**
+   * Runs a request with all its retries, and passes it an Idempotency-Key that is good for one
+   * write of each of these keys.
+   */
+  public <T> T inSession(List<String> keys, Function<String, T> request) {
+    return nodes.sessions.run(keys, request);
   }
 
   /**
@@ -129,7 +156,7 @@ public final class Transport implements AutoCloseable {
    * @return one result for each operation, in the same order
    */
   public List<KeyResult> batch(List<ObjectNode> operations, boolean repeatsUnknown) {
-    return new Batch(operations, repeatsUnknown, failover(Optional.empty())).run();
+    return new Batch(operations, repeatsUnknown, failover(List.of(), Optional.empty())).run();
   }
 
   /**
@@ -139,7 +166,7 @@ public final class Transport implements AutoCloseable {
    */
   public List<KeyResult> batch(
       List<ObjectNode> operations, boolean repeatsUnknown, Throttle throttle) {
-    return new Batch(operations, repeatsUnknown, failover(Optional.of(throttle))).run();
+    return new Batch(operations, repeatsUnknown, failover(List.of(), Optional.of(throttle))).run();
   }
 
   /**
@@ -166,8 +193,8 @@ public final class Transport implements AutoCloseable {
     return new EventStream(nodes, path, listener, EventStream.MAX_SILENCE).follow(timeout());
   }
 
-  private Failover failover(Optional<Throttle> throttle) {
-    return new Failover(nodes, nodes.order(policy.isBulk()), policy, throttle);
+  private Failover failover(List<String> keys, Optional<Throttle> throttle) {
+    return new Failover(nodes, nodes.order(keys, policy.isBulk()), policy, throttle);
   }
 
   /** Whether this transport, or one that shares its connections, was closed. */

@@ -26,7 +26,9 @@ class BatchTest extends StandIns {
   void onlyWhatWasNotDoneIsSentAgain() {
     StandIn node = node(outcomes(DONE, NONE), outcomes(DONE));
     List<KeyResult> results =
-        client(node).transport().batch(List.of(put("a").json(), put("b").json()), false);
+        client(node)
+            .unwrap(Transport.class)
+            .batch(List.of(put("a").json(), put("b").json()), false);
     assertEquals(List.of(0, 1), results.stream().map(KeyResult::repetitions).toList());
     assertEquals(List.of("ab", "b"), keys(node));
   }
@@ -98,7 +100,7 @@ class BatchTest extends StandIns {
 
   private static String run(Trefoil store, Operation<?>... operations) {
     return store
-        .transport()
+        .unwrap(Transport.class)
         .batch(Stream.of(operations).map(Operation::json).toList(), false)
         .stream()
         .map(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trefoil.client.Change;
 import io.trefoil.client.NotDoneException;
+import io.trefoil.client.RequestObserver;
 import io.trefoil.client.StandIn;
 import io.trefoil.client.StandIn.Reply;
 import io.trefoil.client.StandIns;
@@ -109,7 +110,8 @@ class EventStreamTest extends StandIns implements WatchListener {
             Optional.empty(),
             InstantSource.system(),
             new RetryBudget(System::nanoTime),
-            RequestObserver.NONE);
+            RequestObserver.NONE,
+            false);
     var stream = new EventStream(nodes, "/", (name, data) -> !name.equals("put"), silence);
     try {
       assertEquals(

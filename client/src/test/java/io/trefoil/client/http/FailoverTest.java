@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.NotDoneException;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Outcome;
+import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.StandIn;
 import io.trefoil.client.StandIn.Reply;
 import io.trefoil.client.StandIns;
@@ -22,8 +23,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 
+@NullUnmarked
 class FailoverTest extends StandIns {
   private static final HttpCall ADMIN_COMMAND = HttpCall.post("/v1/cluster/replication", "{}");
 
@@ -95,7 +98,7 @@ class FailoverTest extends StandIns {
   @Test
   void aWriteWithoutAnIdempotencyKeyIsRepeatedOnlyIfItWasNotDone() {
     StandIn node = node(NO_QUORUM, Reply.BROKEN, Reply.done(""));
-    assertThrows(UnknownOutcomeException.class, () -> client(node).send(ADMIN_COMMAND));
+    assertThrows(UnknownOutcomeException.class, () -> send(client(node), ADMIN_COMMAND));
     assertEquals(2, node.seen.size());
   }
 
@@ -116,7 +119,7 @@ class FailoverTest extends StandIns {
   void whatCannotBeRepeatedAvoidsAFrozenNode() {
     StandIn frozen = node();
     frozen.isFrozen = true;
-    assertEquals(200, client(frozen, node(Reply.done(""))).send(ADMIN_COMMAND).status());
+    assertEquals(200, send(client(frozen, node(Reply.done(""))), ADMIN_COMMAND).status());
     assertEquals(List.of(), frozen.seen);
   }
 
@@ -143,7 +146,7 @@ class FailoverTest extends StandIns {
           };
       far[i] = node;
     }
-    assertEquals(200, client(far).send(ADMIN_COMMAND).status());
+    assertEquals(200, send(client(far), ADMIN_COMMAND).status());
   }
 
   @Test
@@ -193,7 +196,7 @@ class FailoverTest extends StandIns {
   @Test
   void anOverdueRequestToALoadBalancerIsSentOnAnotherConnection() {
     Trefoil store = open(StandIn.client(node(Reply.NEVER, Reply.done(""))));
-    assertEquals(200, store.send(HttpCall.get("/v1/cluster").taking(Duration.ZERO)).status());
+    assertEquals(200, send(store, HttpCall.get("/v1/cluster").taking(Duration.ZERO)).status());
   }
 
   @Test
@@ -234,7 +237,8 @@ class FailoverTest extends StandIns {
     StandIn.await(
         () -> {
           Transport http =
-              open(builder(DEAD).bulk().retryTimeout(Duration.ofMillis(300))).transport();
+              open(builder(DEAD).bulk().retryTimeout(Duration.ofMillis(300)))
+                  .unwrap(Transport.class);
           return http.batch(read, false).get(0).repetitions() > 0
               && http.batch(read, false).get(0).repetitions() == 0;
         });
@@ -251,7 +255,7 @@ class FailoverTest extends StandIns {
                 .timeout(retryTimeout.plusMillis(200)));
     StandIn.await(
         () ->
-            store.transport().send(ADMIN_COMMAND) instanceof Answer.Failed failed
+            store.unwrap(Transport.class).send(ADMIN_COMMAND) instanceof Answer.Failed failed
                 && failed.problem().outcome() == OutcomeKind.UNKNOWN);
   }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.NotDoneException;
 import io.trefoil.client.Operation;
+import io.trefoil.client.RequestObserver;
 import io.trefoil.client.StandIn;
 import io.trefoil.client.StandIn.Reply;
 import io.trefoil.client.StandIns;
@@ -20,10 +21,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Times are only checked from below, so a busy machine cannot fail these tests. */
+@NullUnmarked
 class OverloadTest extends StandIns {
   private static final String DONE = "{\"status\":204,\"version\":\"v1\"}";
   private static final String REFUSED = StandIn.document(429, "overloaded", "none");
@@ -67,7 +70,7 @@ class OverloadTest extends StandIns {
   void aRefusedReadOfABatchWaits() {
     StandIn node = node(timed(outcomes(DONE, REFUSED)), timed(outcomes(DONE)));
     client(node)
-        .transport()
+        .unwrap(Transport.class)
         .batch(List.of(Operation.get("a").json(), Operation.get("b").json()), false);
     assertPausedForASecond();
   }
@@ -100,7 +103,7 @@ class OverloadTest extends StandIns {
   void otherRequestsTurnToAnotherNode() {
     StandIn busy = node(BUSY.with("Retry-After", "1000"));
     Trefoil store = open(builder(busy, node(OK)).bulk());
-    store.transport().send(store.transport().endpoints().get(0), READ);
+    store.unwrap(Transport.class).send(store.endpoints().get(0), READ);
     for (int i = 0; i < 6; i++) {
       store.get("k");
     }
@@ -111,7 +114,7 @@ class OverloadTest extends StandIns {
   void aRequestSpendsOnlyHalfOfItsTimeOnThePauseOfAnother() {
     Trefoil store = withoutRetries(node(BUSY.with("Retry-After", "1000"), OK));
     assertThrows(NotDoneException.class, () -> store.get("a"));
-    Transport hurried = store.transport().withTimeout(Duration.ofMillis(600));
+    Transport hurried = store.unwrap(Transport.class).withTimeout(Duration.ofMillis(600));
     StandIn.await(() -> hurried.send(READ) instanceof Answer.Done);
   }
 
@@ -194,14 +197,15 @@ class OverloadTest extends StandIns {
         };
     Transport http =
         open(builder(node(late, outcomes(DONE))).bulk().retryTimeout(Duration.ofSeconds(2)))
-            .transport();
+            .unwrap(Transport.class);
     assertInstanceOf(KeyResult.Done.class, http.batch(delete(), false, throttle).get(0));
   }
 
   @Test
   void aBulkJobWithoutProgressGivesUp() {
     Transport http =
-        open(builder(node(BUSY)).bulk().retryTimeout(Duration.ofMillis(200))).transport();
+        open(builder(node(BUSY)).bulk().retryTimeout(Duration.ofMillis(200)))
+            .unwrap(Transport.class);
     var failed = (KeyResult.Failed) http.batch(delete(), false, new Throttle(1, 1)).get(0);
     assertEquals("overloaded", failed.problem().name());
   }
@@ -233,7 +237,8 @@ class OverloadTest extends StandIns {
             Optional.empty(),
             InstantSource.system(),
             new RetryBudget(budgetClock),
-            RequestObserver.NONE);
+            RequestObserver.NONE,
+            false);
   }
 
   private Failover failover(Duration timeout, Duration retryTimeout) {

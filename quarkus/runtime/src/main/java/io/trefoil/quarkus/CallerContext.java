@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings results from the client's threads back to the Vert.x context of their subscriber. That
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 final class CallerContext {
   private CallerContext() {}
 
-  static <T> Uni<T> uni(Supplier<Uni<T>> source) {
+  static <T extends @Nullable Object> Uni<T> uni(Supplier<Uni<T>> source) {
     return Uni.createFrom().deferred(() -> source.get().emitOn(executor()));
   }
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@link Trefoil} for Mutiny. It is thread-safe, and has the limits of {@link
@@ -157,12 +158,13 @@ public final class ReactiveTrefoil {
   }
 
   /** See {@link Trefoil#transaction(Function)}. */
-  public <T> Uni<T> transaction(Function<Transaction, T> function) {
+  public <T extends @Nullable Object> Uni<T> transaction(Function<Transaction, T> function) {
     return call(() -> async.transaction(function));
   }
 
   /** See {@link Trefoil#transaction(Function, WriteOptions)}. */
-  public <T> Uni<T> transaction(Function<Transaction, T> function, WriteOptions options) {
+  public <T extends @Nullable Object> Uni<T> transaction(
+      Function<Transaction, T> function, WriteOptions options) {
     return call(() -> async.transaction(function, options));
   }
 
@@ -246,7 +248,7 @@ public final class ReactiveTrefoil {
     return held.thenCompose(HeldLock::closeAsync).exceptionally(neverHeld -> null);
   }
 
-  private static <T> Uni<T> call(Supplier<CompletableFuture<T>> start) {
+  private static <T extends @Nullable Object> Uni<T> call(Supplier<CompletableFuture<T>> start) {
     return CallerContext.uni(() -> Uni.createFrom().completionStage(start));
   }
 }

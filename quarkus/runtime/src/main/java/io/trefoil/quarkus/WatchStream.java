@@ -52,7 +52,7 @@ final class WatchStream<T> implements TypedListener<T> {
     Flow.Publisher<KeyState<T>> states =
         subscriber -> {
           buffer.subscribe(subscriber);
-          Transport.newThread(() -> begin(open)).start();
+          Transport.newLightThread(() -> begin(open)).start();
         };
     return Multi.createFrom().publisher(states).onTermination().invoke(() -> ended.complete(null));
   }

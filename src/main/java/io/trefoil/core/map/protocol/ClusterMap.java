@@ -6,6 +6,7 @@ import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -174,5 +175,10 @@ public record ClusterMap(
   @Override
   public String toString() {
     return "map %016x epoch %d of %d members".formatted(clusterId, epoch, members.size());
+  }
+
+  /// The cluster's id as users see it: 16 hexadecimal digits.
+  public String clusterIdText() {
+    return HexFormat.of().toHexDigits(clusterId);
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /// The outcomes of a key's changes with an Idempotency-Key, during one [Evaluation]. A client's
 /// retry gets the stored outcome, at whichever node it arrives, and is not applied again.
@@ -65,25 +66,17 @@ final class IdempotentOutcomes {
     rows.forEach(each -> putIfLater(each, recalled));
   }
 
-  /// A client may use an Idempotency-Key again after it has expired. The later outcome counts.
   private static void putIfLater(StoredOutcome outcome, Map<Long, StoredOutcome> outcomes) {
-    outcomes.merge(
-        outcome.idempotency(),
-        outcome,
-        (one, other) ->
-            other.untilMillis() > one.untilMillis()
-                    || other.untilMillis() == one.untilMillis() && one.isWithheld()
-                ? other
-                : one);
+    outcomes.merge(outcome.idempotency(), outcome, BinaryOperator.maxBy(StoredOutcome.RECENCY));
   }
 
-  /// The result for a request whose Idempotency-Key was used before: the stored result if it is the
-  /// same request, and an error if it is another one. Empty if the request has to be applied.
+  /// The [result][ProposerContext#replay] for a request that was seen before; empty if it has to be
+  /// applied.
   Optional<ChangeResult> replay(Request request) {
     if (request.idempotency() == 0) {
       return Optional.empty();
     }
-    return find(request.idempotency()).map(before -> before.replayFor(Fingerprint.of(request)));
+    return find(request.idempotency()).flatMap(before -> context.replay(request, before));
   }
 
   /// The outcome of an Idempotency-Key of this round; empty if it was not used before.
@@ -119,7 +112,12 @@ final class IdempotentOutcomes {
       long untilMillis = retention.endMillis(Math.max(wallMillis, sentMillis));
       recent.put(
           request.idempotency(),
-          new StoredOutcome(request.idempotency(), Fingerprint.of(request), untilMillis, result));
+          new StoredOutcome(
+              request.idempotency(),
+              request.sequence(),
+              Fingerprint.of(request),
+              untilMillis,
+              result));
     }
   }
 

@@ -21,8 +21,12 @@ import java.util.function.Consumer;
 /// ([Rule#STORE_OUTCOMES_BEFORE_DROPPING]).
 final class OutcomeOffloader {
 
-  /// A dedup state with more outcomes than this is offloaded.
-  private static final int MAX_OUTCOMES = 16;
+  /// A dedup state with more outcomes of plain Idempotency-Keys than this is offloaded.
+  private static final int MAX_PLAIN_OUTCOMES = 16;
+
+  /// So is one with more outcomes than this in all. Those of sessions are replaced, and do not pile
+  /// up.
+  private static final int MAX_OUTCOMES = 128;
 
   /// So is one whose outcomes have more bytes of replies than this.
   private static final int MAX_REPLY_BYTES = 4 << 10;
@@ -58,7 +62,11 @@ final class OutcomeOffloader {
     }
     List<StoredOutcome> outcomes = chosen.outcomes();
     boolean isLarge =
-        outcomes.size() > MAX_OUTCOMES || StoredOutcome.replyBytes(outcomes) > MAX_REPLY_BYTES;
+        outcomes.size() > MAX_OUTCOMES
+            || outcomes.size() > MAX_PLAIN_OUTCOMES
+                && outcomes.stream().filter(each -> each.sequence() == 0).count()
+                    > MAX_PLAIN_OUTCOMES
+            || StoredOutcome.replyBytes(outcomes) > MAX_REPLY_BYTES;
     if (isLarge && !isWriting && offloaded.isEmpty()) {
       write(work.topic(), outcomes, turn);
     }

@@ -176,7 +176,9 @@ final class PaxosRound {
     boolean hasTable =
         !retention.isOver(work.key(), state.dedupState().tableUntilMillis(), turn.now());
     List<Long> wanted =
-        hasTable && has(Rule.ASK_IDEMPOTENCY_TABLE) ? work.idempotencyKeys() : List.of();
+        hasTable && has(Rule.ASK_IDEMPOTENCY_TABLE)
+            ? work.idempotencyKeysBeyond(state.dedupState())
+            : List.of();
     if (wanted.isEmpty()) {
       propose(List.of(), turn);
     } else {

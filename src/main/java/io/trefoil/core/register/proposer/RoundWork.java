@@ -1,12 +1,16 @@
 package io.trefoil.core.register.proposer;
 
+import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.quorum.RoundTrip;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a [KeyQueue] gives one round to do. A round either applies batches, or makes a repair. A
@@ -45,8 +49,12 @@ record RoundWork(
     return !batches.isEmpty();
   }
 
-  /// The Idempotency-Keys of all changes that have one.
-  List<Long> idempotencyKeys() {
+  /// The Idempotency-Keys of all changes that have one, unless the dedup state has their outcome.
+  List<Long> idempotencyKeysBeyond(DedupState state) {
+    Set<Long> known =
+        state.outcomes().stream()
+            .map(StoredOutcome::idempotency)
+            .collect(Collectors.toCollection(LinkedHashSet::new));
     return batches.stream()
         .flatMap(each -> each.batch().changes().stream())
         .flatMap(
@@ -54,7 +62,7 @@ record RoundWork(
                 change.operation() instanceof TransactionStep.Lock lock
                     ? lock.idempotencies().stream()
                     : Stream.of(change.idempotency()))
-        .filter(idempotency -> idempotency != 0)
+        .filter(idempotency -> idempotency != 0 && !known.contains(idempotency))
         .toList();
   }
 }

@@ -68,8 +68,8 @@ public final class IdempotencyTable {
   }
 
   /// Stores the rows of a request, and acknowledges them once all are durable. A row replaces an
-  /// existing one only if it expires later, so a delayed duplicate cannot overwrite a later use of
-  /// the same Idempotency-Key.
+  /// existing one only if it is [more recent][StoredOutcome#RECENCY], so a delayed duplicate cannot
+  /// overwrite a later use of the same Idempotency-Key.
   void store(Peer from, StoreOutcomes request, RegisterTurn turn) {
     var countdown = new Countdown(from, new Accepted(request.roundId()), request.outcomes().size());
     for (StoredOutcome outcome : request.outcomes()) {

@@ -110,7 +110,8 @@ public final class Retention {
   /// The same record, with its expiry extended to at least one full period from now.
   public StoredOutcome renewed(StoredOutcome outcome, Now now) {
     long until = Math.max(outcome.untilMillis(), endMillis(clock.wallMillis(now)));
-    return new StoredOutcome(outcome.idempotency(), outcome.fingerprint(), until, outcome.result());
+    return new StoredOutcome(
+        outcome.idempotency(), outcome.sequence(), outcome.fingerprint(), until, outcome.result());
   }
 
   /// Whether a key's idempotency records with this expiry may be dropped: the expiry has passed,

@@ -155,14 +155,13 @@ final class Decision {
     Optional<StoredOutcome> before =
         Stream.concat(recalled.get(key).stream(), remembered.getOrDefault(key, List.of()).stream())
             .filter(each -> each.idempotency() == transaction.idempotency())
-            .findFirst();
-    before
-        .filter(found -> !found.isWithheld())
-        .ifPresent(
-            found ->
-                results.put(
-                    transaction, found.replayFor(Fingerprint.of(transaction.operation.request))));
-    return before.isPresent();
+            .max(StoredOutcome.RECENCY);
+    Optional<ChangeResult> result =
+        before.flatMap(found -> context.replay(transaction.operation.request, found));
+    if (result.isPresent() && !before.orElseThrow().isWithheld()) {
+      results.put(transaction, result.get());
+    }
+    return result.isPresent();
   }
 
   /// Why the cluster cannot take some writes now.
@@ -199,6 +198,7 @@ final class Decision {
       var outcome =
           new StoredOutcome(
               transaction.idempotency(),
+              transaction.operation.request.sequence(),
               Fingerprint.of(transaction.operation.request),
               context.retention().endMillis(workspace.wallMillis()),
               result);

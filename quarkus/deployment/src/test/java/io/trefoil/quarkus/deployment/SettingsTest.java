@@ -13,8 +13,8 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.trefoil.client.NotDoneException;
+import io.trefoil.client.RequestObserver;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.http.RequestObserver;
 import io.trefoil.quarkus.DevCluster;
 import io.trefoil.quarkus.runtime.TrefoilConfig;
 import io.trefoil.quarkus.runtime.TrefoilProducer;
@@ -98,8 +98,7 @@ class SettingsTest {
         new SmallRyeConfigBuilder()
             .withMapping(TrefoilConfig.class)
             .withConverter(Duration.class, 100, new DurationConverter())
-            .withDefaultValue(
-                TrefoilConfig.ENDPOINTS, store.transport().endpoints().get(0).toString());
+            .withDefaultValue(TrefoilConfig.ENDPOINTS, store.endpoints().get(0).toString());
     settings.forEach((name, value) -> builder.withDefaultValue("quarkus.trefoil." + name, value));
     TrefoilConfig config = builder.build().getConfigMapping(TrefoilConfig.class);
     return new TrefoilProducer().trefoil(config, new ObjectMapper(), tls, metrics);

@@ -12,6 +12,6 @@ public class ConsoleLink {
 
   /** The address of the first node, where a browser gets the console. */
   public String consoleUrl() {
-    return store.transport().endpoints().get(0).toString();
+    return store.endpoints().get(0).toString();
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The settings of the client, which are read when the application starts. */
 @ConfigMapping(prefix = "quarkus.trefoil")
@@ -37,4 +38,11 @@ public interface TrefoilConfig {
    * client's own. Without it, https uses the defaults of the JVM.
    */
   Optional<String> tlsConfigurationName();
+
+  /** Whether the client learns the ring and further nodes, and sends each key to its best node. */
+  @WithDefault("true")
+  boolean routing();
+
+  /** How many calls of {@code ReactiveTrefoil} run at once; 2,048 by default. */
+  OptionalInt maxAsyncCalls();
 }

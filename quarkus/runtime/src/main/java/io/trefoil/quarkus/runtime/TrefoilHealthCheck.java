@@ -4,6 +4,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.client.http.Transport;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -23,18 +24,18 @@ public class TrefoilHealthCheck implements HealthCheck {
   private static final HttpCall READY =
       HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
 
-  private final Trefoil store;
+  private final Transport nodes;
 
   TrefoilHealthCheck(Trefoil store) {
-    this.store = store.withTimeout(TIMEOUT);
+    this.nodes = store.unwrap(Transport.class).withTimeout(TIMEOUT);
   }
 
   @Override
   public HealthCheckResponse call() {
     var response = HealthCheckResponse.named("Trefoil connection health check");
     try {
-      store.send(READY);
-      Answer.Done answer = store.send(HttpCall.get("/v1/whoami"));
+      nodes.send(READY).orElseThrow(TrefoilException::of);
+      Answer.Done answer = nodes.send(HttpCall.get("/v1/whoami")).orElseThrow(TrefoilException::of);
       return response.up().withData("node", answer.header(Answer.COORDINATOR)).build();
     } catch (TrefoilException e) {
       return response.down().withData("reason", e.getMessage()).build();

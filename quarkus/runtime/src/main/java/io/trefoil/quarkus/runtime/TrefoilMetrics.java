@@ -3,11 +3,11 @@ package io.trefoil.quarkus.runtime;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.trefoil.client.http.Answer;
-import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.RequestObserver;
+import io.trefoil.client.RequestObserver;
+import io.trefoil.client.RequestProblem;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Records the client's requests in the Micrometer timer {@code trefoil.client.requests}. */
 @Singleton
@@ -22,9 +22,8 @@ public class TrefoilMetrics implements RequestObserver {
   }
 
   @Override
-  public void onAnswer(HttpCall call, Answer answer, Duration time) {
-    String outcome =
-        answer instanceof Answer.Failed failed ? failed.problem().outcome().word() : "done";
-    requests.withTags("kind", call.isRead() ? "read" : "write", "outcome", outcome).record(time);
+  public void onAnswer(boolean isRead, Optional<RequestProblem> problem, Duration time) {
+    String outcome = problem.map(failed -> failed.outcome().word()).orElse("done");
+    requests.withTags("kind", isRead ? "read" : "write", "outcome", outcome).record(time);
   }
 }

@@ -5,9 +5,9 @@ import io.quarkus.runtime.Startup;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
+import io.trefoil.client.RequestObserver;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
-import io.trefoil.client.http.RequestObserver;
 import io.trefoil.quarkus.ReactiveTrefoil;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
@@ -63,7 +63,11 @@ public class TrefoilProducer {
       throw new IllegalArgumentException("set either token or token-file, not both");
     }
     TrefoilBuilder builder =
-        Trefoil.builder().endpoints(config.endpoints().get()).timeout(config.timeout());
+        Trefoil.builder()
+            .endpoints(config.endpoints().get())
+            .timeout(config.timeout())
+            .routing(config.routing());
+    config.maxAsyncCalls().ifPresent(builder::maxAsyncCalls);
     config.token().ifPresent(builder::token);
     config.tokenFile().ifPresent(builder::tokenFile);
     return builder;

@@ -1,4 +1,4 @@
-package io.trefoil.client.http;
+package io.trefoil.client;
 
 /**
  * The {@code outcome} in a problem document: whether the operation was done. Later constants are
