@@ -179,10 +179,10 @@ class Trefoil(Cluster):
                        stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - began
 
-    def load(self, numbers, value_bytes):
+    def load(self, numbers, value_bytes, prefix="key"):
         """Gives the keys with these numbers random values, and returns the seconds that 'trefoil load' took."""
         with tempfile.NamedTemporaryFile("w", dir=self.folder, suffix=".tsv") as file:
-            file.writelines(f"key:{number:012}\t{secrets.token_urlsafe(value_bytes)[:value_bytes]}\n" for number in numbers)
+            file.writelines(f"{prefix}:{number:012}\t{secrets.token_urlsafe(value_bytes)[:value_bytes]}\n" for number in numbers)
             file.flush()
             return self.run("load", "--repeat-unknown", file.name)
 

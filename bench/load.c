@@ -30,7 +30,8 @@ typedef struct { char *bytes; long size, capacity; } Buffer;
 typedef struct { long stream, window, stream_window, first_window, received, owed; } Http2;
 
 typedef struct {
-  int socket, port;
+  int socket, node, port;
+  int slot;               // of the present write, if it belongs to a session
   int awaited, succeeded; // operations of the present request
   bool writes, repeats, closes; // closes: the server has announced that it closes the connection
   char key[64];
@@ -48,8 +49,9 @@ typedef struct { char cause[64]; long operations; } Failures;
 
 static const char *const SUCCESS = NULL, REFUSED[] = "refused", UNKNOWN[] = "unknown";
 
-static char **arguments, *prefix, pool[POOL_BYTES];
+static char **arguments, *prefix, *routes, pool[POOL_BYTES];
 static long keys, value_bytes, reads, pipeline, batch, fill, zipf, add, once, transfer, send_buffer;
+static long clients, sessions, sequence_number;
 static long filled, busy, done, failed, latencies[BUCKETS];
 static long done_in_time, whole_in_time, refused_in_time; // between 'start' and 'end'
 static Failures failures[CAUSES];
@@ -57,6 +59,7 @@ static double start, end, timeout, last_success; // start: the end of the lead-i
 static volatile sig_atomic_t terminated;
 static int poller;
 static Protocol protocol;
+static Connection *connections;
 
 static double now(void) {
   struct timespec time;
@@ -97,7 +100,10 @@ static long next_key(void) {
 }
 
 static void choose_key(Connection *c) {
-  if (!c->repeats) snprintf(c->key, sizeof c->key, "%s:%012ld", prefix, next_key());
+  if (c->repeats) return;
+  long key = next_key();
+  while (*routes && routes[key] != '0' + c->node) key = next_key();
+  snprintf(c->key, sizeof c->key, "%s:%012ld", prefix, key);
 }
 
 // The second key of a transfer.
@@ -167,6 +173,23 @@ static void http_ask_batch(Connection *c) {
   http_post_lines(c, "/v1/kv:batch", &lines);
 }
 
+// Whether another open write of this client to the same key has the slot of c.
+static bool slot_is_taken(Connection *c, long client) {
+  for (long i = client; i < clients; i += sessions) {
+    Connection *other = &connections[i];
+    if (other != c && other->awaited && other->writes && other->slot == c->slot && !strcmp(other->key, c->key))
+      return true;
+  }
+  return false;
+}
+
+// Imitates the Java client, which takes the lowest free slot. The clients have the same ids in every run.
+static void http_session_header(Connection *c) {
+  long client = (c - connections) % sessions;
+  for (c->slot = 0; slot_is_taken(c, client);) c->slot++;
+  print(&c->out, "Idempotency-Key: trefoil-session:%026ld.%d:%ld\r\n", client, c->slot, ++sequence_number);
+}
+
 static void http_ask(Connection *c) {
   if (batch > 1) return http_ask_batch(c);
   if (c->writes && transfer) return http_ask_transfer(c);
@@ -177,6 +200,7 @@ static void http_ask(Connection *c) {
   if (adds) print(&c->out, "?add=%ld", add);
   print(&c->out, " HTTP/1.1\r\nHost: 127.0.0.1\r\n");
   if (c->writes && once) print(&c->out, "Idempotency-Key: %08lx%08lx\r\n", lrand48(), lrand48());
+  if (c->writes && sessions) http_session_header(c);
   if (c->writes) print(&c->out, "Content-Type: application/octet-stream\r\nContent-Length: %ld\r\n", size);
   append(&c->out, "\r\n", 2);
   c->body = (struct iovec){value(), size};
@@ -451,7 +475,7 @@ static void serve(Connection *c, unsigned events) {
   proceed(c);
 }
 
-static void expire(Connection *connections, long clients) {
+static void expire(void) {
   double oldest = now() - timeout;
   for (Connection *c = connections; c < connections + clients; c++) {
     if (c->began >= oldest || (!c->awaited && !c->out.size && !c->body.iov_len)) continue;
@@ -480,6 +504,12 @@ static void configure(void) {
   transfer = number("transfer");
   if (transfer && (keys < 2 || fill || protocol.ask == resp_ask))
     errx(2, "transfers need at least two keys, fill=0, and http or grpc");
+  sessions = number("sessions"), routes = text("routes");
+  // A run sends less than one write a microsecond, so the next run begins above this run's last number.
+  sequence_number = number("microseconds");
+  if (*routes && (fill || strlen(routes) != keys)) errx(2, "routes need fill=0, and one digit for each key");
+  for (int node = 0; *routes && node < number("nodes"); node++)
+    if (!strchr(routes, '0' + node)) errx(2, "no key is routed to node %d; use more keys", node);
   srand48(now() * 1e6);
   for (int i = 0; i < POOL_BYTES; i++) pool[i] = '0' + lrand48() % 32; // JSON needs no escapes for these
 }
@@ -501,10 +531,11 @@ int main(int size, char **words) {
   arguments = words;
   configure();
   poller = epoll_create1(0);
-  long clients = busy = number("clients");
-  Connection *connections = calloc(clients, sizeof(Connection));
+  clients = busy = number("clients");
+  connections = calloc(clients, sizeof(Connection));
   for (int i = 0; i < clients; i++) {
-    connections[i].port = number("port") + i % number("nodes");
+    connections[i].node = i % number("nodes");
+    connections[i].port = number("port") + connections[i].node;
     dial(&connections[i]);
   }
   double next_expiry = last_success = now();
@@ -516,7 +547,7 @@ int main(int size, char **words) {
     int ready = epoll_wait(poller, events, 256, 100);
     if (terminated) end = fmin(end, now());
     for (int i = 0; i < ready; i++) serve(events[i].data.ptr, events[i].events);
-    if (now() > next_expiry) expire(connections, clients), next_expiry = now() + 0.1;
+    if (now() > next_expiry) expire(), next_expiry = now() + 0.1;
     if (now() > last_success + NO_SUCCESS_SECONDS) errx(1, "no request succeeded for %d s", NO_SUCCESS_SECONDS);
   }
   for (int i = 0; i < clients; i++)

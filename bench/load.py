@@ -10,12 +10,14 @@ import os
 import random
 import subprocess
 import sys
+import time
 from statistics import geometric_mean, median, stdev
 from typing import NamedTuple
 
 from clusters import TOP, program
 
 CLIENT = TOP / "target/bench-load"
+BEGAN = time.monotonic()  # The sequence numbers of sessions come from the time since then.
 
 
 class Load(NamedTuple):
@@ -31,6 +33,8 @@ class Load(NamedTuple):
     add: int = 0  # a write adds this amount (over the Redis protocol, 1); etcd gets a plain put
     transfer: bool = False  # a write moves 1 between two keys, with min 0; etcd gets a Txn of two plain puts
     once: bool = False  # a write has an Idempotency-Key; etcd gets a plain put
+    sessions: int = 0  # instead of 'once': so many Java clients share the connections, and single writes use their sessions
+    routes: str = ""  # a digit for each key, up to 100,000: the only node that is asked for the key
     pipeline: int = 1  # commands that are sent together, with the Redis protocol; each chooses its own key
     batch: int = 1  # above 1, each HTTP request is a batch of so many writes; each chooses its own key
     protocol: str = ""  # http, resp or grpc; by default the cluster's own
@@ -71,7 +75,8 @@ def send(cluster, load, seconds=math.inf, during=None):
     """
     protocol = load.protocol or cluster.protocol
     arguments = load._asdict() | dict(protocol=protocol, seconds=seconds, nodes=load.nodes or len(cluster.nodes),
-                                      port=cluster.resp_port if protocol == "resp" else cluster.port)
+                                      port=cluster.resp_port if protocol == "resp" else cluster.port,
+                                      microseconds=int(1e6 * (time.monotonic() - BEGAN)))
     words = [f"{name}={int(value) if isinstance(value, bool) else value}" for name, value in arguments.items()]
     with subprocess.Popen([CLIENT, *words], stdout=subprocess.PIPE) as client:
         try:
@@ -124,12 +129,13 @@ def beside(figures, base):
 
 
 def summary(trials):
-    """Medians; for ratios the geometric mean. rate_error is the standard error of rate_ratio."""
+    """Medians; for ratios the geometric mean. rate_error and cpu_us_error are the standard errors of the ratios."""
     columns = {name: [each[name] for each in trials if name in each] for figures in trials for name in figures}
     ways = {"failed": sum, "peak_mib": max, "rate_ratio": mean_ratio, "cpu_us_ratio": mean_ratio}
     figures = {name: ways.get(name, median)(values) for name, values in columns.items()}
-    if len(ratios := columns.get("rate_ratio", [])) > 1:
-        figures["rate_error"] = stdev(ratios) / math.sqrt(len(ratios))
+    for name in "rate", "cpu_us":
+        if len(ratios := columns.get(f"{name}_ratio", [])) > 1:
+            figures[f"{name}_error"] = stdev(ratios) / math.sqrt(len(ratios))
     return figures
 
 

@@ -21,7 +21,7 @@ LINES = (
     {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow"},
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
     {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",
-     "quota_share": "{:.0%} of the quota"},
+     "quota_share": "{:.0%} of the quota", "client_cpu_us": "client CPU {:,.0f} µs"},
     {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB", "disk_mib": "{:,} MiB on disk"},
     {"bystander_failed": "bystander failed {}", "bystander_writes": "wrote {}", "bystander_ms": "slowest {:,.0f} ms"},
     {"liveness_failed": "liveness failed {}", "liveness_ms": "slowest {:,.0f} ms"},
@@ -31,8 +31,8 @@ LINES = (
 
 def phrases(figures):
     def phrase(name, form):
-        has_error = name == "rate_ratio" and "rate_error" in figures
-        return form.format(figures[name]) + (f" ± {figures['rate_error']:.2f}" if has_error else "")
+        error = figures.get(name.replace("_ratio", "_error")) if name.endswith("_ratio") else None
+        return form.format(figures[name]) + ("" if error is None else f" ± {error:.2f}")
 
     lines = [", ".join(phrase(name, form) for name, form in line.items() if name in figures) for line in LINES]
     if figures.get("failed"):
@@ -49,9 +49,11 @@ def markdown(heads, lines):
     return "\n".join("| " + " | ".join(line) + " |" for line in [heads, ["---"] * len(heads), *lines])
 
 
-def overview(rows):
+def overview(title, rows):
     """One figure for each row and store: the first of LINES that was measured."""
     def cell(figures):
+        if title == "retries":
+            return "".join(phrases({name: value for name, value in figures.items() if name.startswith("cpu_us")}))
         if "slow_share" in figures:
             return "{seconds:.0f} s; {failed:,} failed, {slow_share:.1%} slow".format(**figures)
         return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
@@ -79,7 +81,7 @@ def section(title, part):
               for label, row in rows.items() for store, figures in row.items() if figures.get("failed")]
     # Under overload, refusals are the intended result.
     return [f"### Results: {title}", f"{part['conditions']}. [What the rows mean](#{title}).",
-            *charts(title, rows), overview(rows),
+            *charts(title, rows), overview(title, rows),
             *([f"Failed requests: {', '.join(failed)}."] if failed and title != "overload" else []),
             "<details><summary>All figures</summary>", details(rows), "</details>"]
 

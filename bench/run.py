@@ -13,20 +13,25 @@ import sys
 from pathlib import Path
 
 from availability import availability
+from clients import clients, retries
 from clusters import program
+from growth import growth
 from load import compile_client
 from overload import CASES, overload
 from recovery import heal, restart
 from report import RESULTS, phrases
 from resp import redis
 from sizing import sizing
-from speed import CELLS, growth, speed
+from speed import CELLS, speed
 from workloads import ycsb
 
-PARTS = {part.__name__: part for part in (speed, ycsb, sizing, redis, growth, heal, restart, availability, overload)}
+PARTS = {part.__name__: part
+         for part in (speed, clients, retries, ycsb, sizing, redis, growth, heal, restart, availability, overload)}
 PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
                  "sizing": {"keys": 10_000_000}, "ycsb": {"rounds": 3, "seconds": 20},
-                 "availability": {"keys": 50_000, "quotas": [0.5], "warm_up": 30}}
+                 "availability": {"keys": 50_000, "quotas": [0.5], "warm_up": 30},
+                 "clients": {"keys": 3000, "rounds": 10, "warm_up": 120}, "retries": {"rounds": 15, "warm_up": 180},
+                 "growth": {"keys": 3000, "rounds": 8, "seconds": 2, "warm_up": 30}}
 
 
 def build(text):
@@ -60,12 +65,15 @@ def parse():
     add("part", choices=PARTS, help=" ".join(f"{name}: {part.__doc__}" for name, part in PARTS.items()))
     add("builds", nargs="+", type=build, metavar="NAME=PATH",
         help="a quarkus-run.jar, a native executable or a built checkout. Options may follow: 'small=. -Xmx256m -Dx=y'")
-    add("--keys", type=positive, default=100_000, help="the number of keys; overload: 10,000; sizing: 10,000,000")
-    add("--rounds", type=positive, default=20, help="trials of each store for each row; heal, restart: 6; ycsb: 3")
-    add("--seconds", type=positive, default=1, help="the length of a trial; overload: 10; ycsb: 20")
-    add("--warm-up", type=positive, default=60, help="seconds of load for three nodes in Java; others get a sixth")
+    add("--keys", type=positive, default=100_000,
+        help="the number of keys; clients, growth: 3,000; overload: 10,000; sizing: 10,000,000; retries: of the last row")
+    add("--rounds", type=positive, default=20,
+        help="trials of each store for each row; retries: 15; clients: 10; growth: 8; heal, restart: 6; ycsb: 3")
+    add("--seconds", type=positive, default=1, help="the length of a trial; growth: 2; overload: 10; ycsb: 20")
+    add("--warm-up", type=positive, default=60,
+        help="seconds of load for a cluster in Java; most parts give others a sixth. growth: 30; clients: 120; retries: 180")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
-    add("--no-etcd", action="store_true", help="speed, ycsb: ratios are to the first build")
+    add("--no-etcd", action="store_true", help="speed, clients, ycsb: ratios are to the first build")
     add("--connections", type=positive, default=10_000, help="redis: the number of idle connections")
     add("--cases", nargs="+", choices=CASES, default=CASES, metavar="CASE", help="overload: only these cases")
     add("--quotas", nargs="+", type=cores, default=[0.25, 0.1], metavar="CORES",
@@ -98,10 +106,14 @@ def conditions(options):
         trials = f"one run with {options.rate} requests a second and {options.quotas[0]:g} cores for each node"
     if options.part == "sizing":
         trials = f"one run, with {options.rounds * options.seconds} s for each kind of request"
-    facts = [f"{options.keys:,} keys", trials,
+    keys = f"{options.keys:,} keys"
+    if options.part == "retries":
+        keys, trials = f"up to {keys}", f"{trials} after {options.warm_up} s of writes"
+    facts = [keys, trials,
              f"{len(os.sched_getaffinity(0))} cores", f"{gib:.0f} GiB", str(datetime.date.today())]
     etcd = None if options.no_etcd else "etcd"
-    if other := {"speed": etcd, "ycsb": etcd, "availability": etcd, "redis": "valkey-server"}.get(options.part):
+    others = {"speed": etcd, "clients": etcd, "ycsb": etcd, "availability": etcd, "redis": "valkey-server"}
+    if other := others.get(options.part):
         name, _, version, *_ = subprocess.check_output([program(other), "--version"], text=True).split()
         facts.insert(0, f"{name} {version.removeprefix('v=')}")
     return ", ".join(facts + [f"{name} with `{shlex.join(more)}`" for name, (_, *more) in options.builds if more])

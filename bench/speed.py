@@ -1,4 +1,4 @@
-"""The parts 'speed' and 'growth'. A part yields (row, name of a store, figures)."""
+"""The part 'speed'. A part yields (row, name of a store, figures)."""
 
 from contextlib import ExitStack
 
@@ -77,16 +77,3 @@ def speed(options):
             yield from row(cell, lambda cluster: trial(cluster, load, seconds), options.rounds)
         if "restarted" in options.cells:
             yield from row("restarted", restarted, min(options.rounds, MAX_RESTARTS))
-
-
-def growth(options):
-    """Nine nodes beside three."""
-    load = Load(options.keys)
-    for name, build in options.builds:
-        with Trefoil(name, options.port, build) as few, Trefoil(name, options.port + PORTS, build, size=9) as many:
-            for cluster in few, many:
-                cluster.start_with(options.keys)
-                warm_up(cluster, [load], options.warm_up * cluster.size / 3)  # Each node compiles for itself.
-            three, nine = alternate([few, many], lambda cluster: trial(cluster, load, options.seconds), options.rounds)
-            yield "mixed-64, 3 nodes", name, three
-            yield "mixed-64, 9 nodes (× 3 nodes)", name, nine

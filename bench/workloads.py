@@ -11,6 +11,7 @@ from clusters import PORTS, TOP, Etcd, Trefoil, java
 from load import alternate, measure
 
 BINDINGS = TOP / "bench/ycsb"
+CLASS_PATH = f"{BINDINGS}/target/classes:{BINDINGS}/target/dependency/*"
 THREADS = 32
 MAX_RATE = 100_000  # YCSB needs a number of operations, although the time ends each run.
 
@@ -25,10 +26,15 @@ WORKLOADS = {
 }
 
 
-def ycsb(options):
-    """YCSB's workloads A to F on three nodes of each build, beside etcd."""
+def build_bindings():
+    """Builds ycsb/ with the Java client of this checkout."""
     for project, goal in (TOP / "client", "install"), (BINDINGS, "package"):
         subprocess.run([TOP / "mvnw", "-q", "-Dmaven.test.skip", "-Dmaven.javadoc.skip", "-f", project, goal], check=True)
+
+
+def ycsb(options):
+    """YCSB's workloads A to F on three nodes of each build, beside etcd."""
+    build_bindings()
     clusters = [] if options.no_etcd else [Etcd("etcd", options.port)]
     clusters += [Trefoil(name, options.port + PORTS * i, build) for i, (name, build) in enumerate(options.builds, 1)]
     records = dict.fromkeys(clusters, options.keys)
@@ -59,7 +65,7 @@ def run(cluster, phase, **given):
     properties = dict(workload="site.ycsb.workloads.CoreWorkload", endpoints=cluster.endpoints(), operationcount=0,
                       writeallfields="true", requestdistribution="zipfian", readproportion=0, updateproportion=0) | given
     ended = subprocess.run(
-        [java(), "-XX:TieredStopAtLevel=1", "-cp", f"{BINDINGS}/target/classes:{BINDINGS}/target/dependency/*",
+        [java(), "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH,
          "site.ycsb.Client", phase, "-db", f"io.trefoil.ycsb.{type(cluster).__name__}Binding", "-threads", str(THREADS),
          *(word for name, value in properties.items() for word in ("-p", f"{name}={value}"))], capture_output=True, text=True)
 

@@ -7,12 +7,25 @@
   <groupId>io.trefoil</groupId>
   <artifactId>trefoil-ycsb</artifactId>
   <version>0.1.0-SNAPSHOT</version>
-  <description>Bindings of YCSB for Trefoil and etcd. 'bench/run.py ycsb' builds and runs them.</description>
+  <description>The Java code of the parts 'ycsb' and 'clients'. bench/run.py builds and runs it.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
+
+  <!-- jetcd and Lettuce must share one version of Netty. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.1.118.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -29,6 +42,11 @@
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
       <version>0.8.5</version>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>6.8.1.RELEASE</version>
     </dependency>
   </dependencies>
 
