@@ -32,6 +32,7 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <luajava.version>4.0.2</luajava.version>
     <commons-codec.version>1.21.0</commons-codec.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
     <uplot.version>1.6.30</uplot.version>
@@ -154,6 +155,12 @@
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <!-- HTTP of the client. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+      <version>${httpcore.version}</version>
     </dependency>
     <!-- @Nullable, in the client. -->
     <dependency>

@@ -1,7 +1,8 @@
 /** The Java client of Trefoil. Begin with {@link io.trefoil.client.Trefoil}. */
+@SuppressWarnings("requires-automatic")
 module io.trefoil.client {
   requires transitive com.fasterxml.jackson.databind;
-  requires java.net.http;
+  requires org.apache.httpcomponents.core5.httpcore5;
   requires static com.google.errorprone.annotations;
   requires static org.jspecify;
 

@@ -19,8 +19,6 @@ public final class Main {
   /// @param arguments the command line, without the program's name
   public static void main(String... arguments) {
     Console console = Console.ofThisProcess();
-    // Requests to hosts with an underscore in the name have a header "Host" of their own.
-    System.setProperty("jdk.httpclient.allowRestrictedHeaders", "host");
     try {
       String[] command =
           ImageMode.current() == ImageMode.NATIVE_RUN

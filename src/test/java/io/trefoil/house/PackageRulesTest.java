@@ -242,7 +242,7 @@ class PackageRulesTest {
   }
 
   @Test
-  void theClientNeedsOnlyJavaAndJackson() {
+  void theClientNeedsOnlyJavaJacksonAndHttpCore() {
     classes()
         .that()
         .resideInAPackage(within("client"))
@@ -251,8 +251,9 @@ class PackageRulesTest {
             resideInAnyPackage(
                 within("client"),
                 "java..",
-                "javax.net.ssl",
+                "javax.net..",
                 "com.fasterxml.jackson..",
+                "org.apache.hc.core5..",
                 // Only the compiler needs these annotations.
                 "com.google.errorprone.annotations..",
                 "org.jspecify.annotations"))

@@ -67,7 +67,9 @@ class ModulePathTest {
 
   private static String libraries() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(part -> Path.of(part).getFileName().toString().matches("classes|jackson-.*"))
+        .filter(
+            part ->
+                Path.of(part).getFileName().toString().matches("classes|jackson-.*|httpcore5-.*"))
         .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -22,7 +22,7 @@ class ClassPathTest {
           "(test-classes|junit-|opentest4j-|apiguardian-|jspecify-|awaitility-|hamcrest-).*");
   private static final Pattern ALLOWED =
       Pattern.compile(
-          "(io/trefoil/(client|testkit)|com/fasterxml/jackson|META-INF)/.*|module-info.class");
+          "(io/trefoil/(client|testkit)|com/fasterxml/jackson|org/apache/hc/core5|META-INF)/.*|module-info.class");
   private static final Pattern SETTINGS =
       Pattern.compile(
           ".*((application|microprofile-config)\\.properties|beans\\.xml|jandex\\.idx)");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Response;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +27,10 @@ public sealed interface Answer {
   /** The request succeeded. */
   final class Done implements Answer, Response {
     private final URI endpoint;
-    private final HttpResponse<byte[]> response;
+    private final HttpReply response;
     private volatile @Nullable JsonNode json;
 
-    Done(URI endpoint, HttpResponse<byte[]> response) {
+    Done(URI endpoint, HttpReply response) {
       this.endpoint = endpoint;
       this.response = response;
     }
@@ -43,12 +42,12 @@ public sealed interface Answer {
 
     @Override
     public int status() {
-      return response.statusCode();
+      return response.status();
     }
 
     @Override
     public String header(String name) {
-      return response.headers().firstValue(name).orElse("");
+      return response.header(name);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.trefoil.client.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One sending of a request to one node. It may have to wait for a connection first. Thread-safe.
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Attempt {
   final long startedAt = System.nanoTime();
   final Node node;
+  final Exchange exchange;
 
   /** Whether it has taken a token of the {@link RetryBudget}. */
   final boolean hasToken;
@@ -18,29 +18,20 @@ final class Attempt {
   private OptionalLong sentAt = OptionalLong.empty();
 
   @GuardedBy("this")
-  private @Nullable Thread sender;
-
-  @GuardedBy("this")
   private boolean isWithdrawn;
 
-  Attempt(Node node, boolean hasToken) {
+  Attempt(Node node, Exchange exchange, boolean hasToken) {
     this.node = node;
+    this.exchange = exchange;
     this.hasToken = hasToken;
   }
 
-  /** Runs the exchange on this thread, unless the attempt was withdrawn. */
-  void send(Runnable exchange) {
-    synchronized (this) {
-      if (isWithdrawn) {
-        return;
-      }
+  /** Call this before the request is sent. Returns false if it was withdrawn. */
+  synchronized boolean begin() {
+    if (!isWithdrawn) {
       sentAt = OptionalLong.of(System.nanoTime());
-      sender = Thread.currentThread();
     }
-    exchange.run();
-    synchronized (this) {
-      sender = null;
-    }
+    return !isWithdrawn;
   }
 
   /** The nanoseconds since the request was sent; 0 while it waits. */
@@ -52,12 +43,5 @@ final class Attempt {
   synchronized boolean withdraw() {
     isWithdrawn = sentAt.isEmpty();
     return isWithdrawn;
-  }
-
-  /** Withdraws the request, or closes its connection. */
-  synchronized void cancel() {
-    if (!withdraw() && sender != null) {
-      sender.interrupt();
-    }
   }
 }

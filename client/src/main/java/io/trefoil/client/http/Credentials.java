@@ -1,19 +1,18 @@
 package io.trefoil.client.http;
 
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * The token and the extra headers that go with every request. Error messages never show their
@@ -70,12 +69,8 @@ public final class Credentials {
    * it itself.
    */
   public static boolean canBeSet(String name) {
-    try {
-      HttpRequest.newBuilder().header(name, "");
-      return !name.equalsIgnoreCase("Host");
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
+    return name.matches("[-!#$%&'*+.^_`|~A-Za-z0-9]+")
+        && !name.matches("(?i)Connection|Content-Length|Expect|Host|Transfer-Encoding|Upgrade");
   }
 
   /**
@@ -113,47 +108,27 @@ public final class Credentials {
     return token.isPresent() || has("Authorization") || has("Proxy-Authorization");
   }
 
-  /**
-   * Whether requests carry nothing that could be a secret, such as an application's own header for
-   * a proxy.
-   */
-  boolean areAnonymous() {
-    List<String> current = headers;
-    return token.isEmpty()
-        && IntStream.range(0, current.size() / 2)
-            .allMatch(i -> current.get(2 * i).toLowerCase(Locale.ROOT).startsWith("trefoil-"));
-  }
-
   boolean has(String header) {
     return !headers.isEmpty() && headers.stream().anyMatch(header::equalsIgnoreCase);
   }
 
-  void addTo(HttpRequest.Builder request) {
+  /** The headers for the next request, with that of the token: names and values, alternating. */
+  List<String> current() {
     if (System.nanoTime() - readAt > FRESH_NANOS) {
       readAgain();
     }
-    List<String> current = headers;
-    for (int i = 0; i < current.size(); i += 2) {
-      request.header(current.get(i), current.get(i + 1));
-    }
-    token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
+    List<String> all = new ArrayList<>(headers);
+    token.ifPresent(text -> Collections.addAll(all, "Authorization", "Bearer " + text));
+    return all;
   }
 
   /**
-   * Reads the token and the headers again, and returns whether they differ from those of this
-   * request.
+   * Reads the token and the headers again, and returns whether they differ from those that were
+   * sent.
    */
-  boolean haveChangedSince(HttpRequest request) {
+  boolean haveChangedSince(List<String> sent) {
     readAgain();
-    List<String> current = headers;
-    for (int i = 0; i < current.size(); i += 2) {
-      if (current.get(i).toLowerCase(Locale.ROOT).endsWith("authorization")
-          && !request.headers().allValues(current.get(i)).contains(current.get(i + 1).strip())) {
-        return true;
-      }
-    }
-    return token.isPresent()
-        && !request.headers().allValues("Authorization").contains("Bearer " + token.get());
+    return !current().equals(sent);
   }
 
   private synchronized void readAgain() {

@@ -2,7 +2,6 @@ package io.trefoil.client.http;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -73,13 +72,11 @@ final class Discovery {
     long pause = PERIOD_NANOS;
     try {
       nodes.all.forEach(Node::probe);
-      HttpResponse<byte[]> response =
+      HttpReply response =
           nodes.inquire(source, Routes.REQUEST.with("If-None-Match", routes.tag()));
-      if (ProblemReader.isSuccess(response.statusCode(), response.headers())) {
-        adopt(
-            Routes.read(
-                response.headers().firstValue("ETag").orElse(""), Json.parse(response.body())));
-      } else if (response.statusCode() / 100 == 4 && !source.isLearned()) {
+      if (response.isSuccess()) {
+        adopt(Routes.read(response.header("ETag"), Json.parse(response.body())));
+      } else if (response.status() / 100 == 4 && !source.isLearned()) {
         pause = BACKOFF_NANOS;
       }
       followMembers();
@@ -138,6 +135,9 @@ final class Discovery {
    */
   private void learn(URI address) {
     Node node = nodes.newNode(address, address, routes.cluster());
+    if (!node.mayGet(nodes.credentials.current())) {
+      return;
+    }
     node.probe()
         .thenAccept(
             sign -> {

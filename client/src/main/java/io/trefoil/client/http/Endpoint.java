@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -12,10 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parses the addresses of nodes' HTTP APIs, and builds requests to them. */
+/** Parses the addresses of nodes' HTTP APIs. */
 public final class Endpoint {
-
-  private static final String HOST = "Host";
 
   private static final int MAX_PORT = 65_535;
 
@@ -98,60 +95,41 @@ public final class Endpoint {
     }
   }
 
-  /** Finds the addresses of a host; normally {@link InetAddress#getAllByName}. */
-  interface Resolver {
-    InetAddress[] resolve(String host) throws UnknownHostException;
-  }
-
-  /**
-   * The endpoint at each address of its host but the first, which is the one that Java connects to.
-   * The addresses of {@code localhost} are one node.
-   */
-  static List<URI> alternates(URI endpoint, Resolver resolver) throws UnknownHostException {
+  /** The endpoint at each address of its host. The addresses of {@code localhost} are one node. */
+  static List<URI> nodesOf(URI endpoint) throws UnknownHostException {
     return THIS_MACHINE.matcher(endpoint.getRawAuthority()).matches()
-        ? List.of()
-        : addresses(endpoint, resolver).skip(1).toList();
+        ? List.of(endpoint)
+        : addresses(endpoint).toList();
   }
 
   /** The endpoint itself, and at each address that its host has. */
   static Set<URI> resolved(URI endpoint) {
     try {
-      return Stream.concat(Stream.of(endpoint), addresses(endpoint, InetAddress::getAllByName))
-          .collect(Collectors.toSet());
+      return Stream.concat(Stream.of(endpoint), addresses(endpoint)).collect(Collectors.toSet());
     } catch (UnknownHostException e) {
       return Set.of(endpoint);
     }
   }
 
-  /**
-   * Begins a request. Java's HTTP client rejects host names with an underscore, so such a name is
-   * replaced by its IP address. A proxy may need the name, so it is sent in the header {@code Host}
-   * if the JVM allows setting that. The same holds for an alternate address.
-   *
-   * @param path raw path and query below the endpoint
-   * @throws UnknownHostException if a name with an underscore has no address
-   */
-  static HttpRequest.Builder request(Node node, String path, Resolver resolver)
-      throws UnknownHostException {
-    URI target =
-        node.endpoint.getHost() == null
-            ? addresses(node.endpoint, resolver).findFirst().orElseThrow()
-            : node.endpoint;
-    var request = HttpRequest.newBuilder(URI.create(target + path));
-    try {
-      return target.equals(node.configured)
-          ? request
-          : request.header(HOST, node.configured.getRawAuthority());
-    } catch (IllegalArgumentException restricted) {
-      return request;
-    }
+  static boolean hasTls(URI endpoint) {
+    return endpoint.getScheme().equals("https");
   }
 
-  private static Stream<URI> addresses(URI endpoint, Resolver resolver)
-      throws UnknownHostException {
+  /** The host, also if it has an underscore, and without the brackets of IPv6. */
+  static String hostOf(URI endpoint) {
+    return endpoint.getRawAuthority().replaceAll(":\\d*$|[\\[\\]]", "");
+  }
+
+  static int portOf(URI endpoint) {
+    String last = endpoint.getRawAuthority().replaceFirst(".*:|.*", "");
+    int usual = hasTls(endpoint) ? 443 : 80;
+    return last.matches("\\d+") ? Integer.parseInt(last) : usual;
+  }
+
+  private static Stream<URI> addresses(URI endpoint) throws UnknownHostException {
     String host = endpoint.getRawAuthority().replaceFirst(":\\d*$", "");
     String rest = endpoint.getRawAuthority().substring(host.length()) + endpoint.getRawPath();
-    return Stream.of(resolver.resolve(host))
+    return Stream.of(InetAddress.getAllByName(host))
         .map(InetAddress::getHostAddress)
         .distinct()
         .map(address -> address.contains(":") ? "[" + address + "]" : address)

@@ -3,9 +3,6 @@ package io.trefoil.client.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.RequestProblem;
-import java.net.http.HttpResponse.BodySubscriber;
-import java.net.http.HttpResponse.BodySubscribers;
-import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -54,7 +51,7 @@ final class EventStream {
     while (true) {
       Duration requestedPause = Duration.ZERO;
       for (Node node : nodes.order(false)) {
-        Connection connection = new Connection(node);
+        Subscription connection = new Subscription(node);
         RequestProblem problem = connection.read(timeout);
         if (isEnough || nodes.isClosed()) {
           return Optional.empty();
@@ -104,7 +101,7 @@ final class EventStream {
    * The stream from one node. A further line is requested only when one has been handled, so a slow
    * listener slows down its connection instead of filling memory.
    */
-  private final class Connection implements Flow.Subscriber<String> {
+  private final class Subscription {
     private static final int LINES_AHEAD = 32;
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -113,38 +110,35 @@ final class EventStream {
     /** The received lines as strings, followed by an {@link Answer} when the request has ended. */
     private final BlockingQueue<Object> arrived = new LinkedBlockingQueue<>();
 
-    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
+    private final Semaphore room = new Semaphore(LINES_AHEAD);
     private final Map<String, String> fields = new HashMap<>();
     private boolean hasServed;
     private long checkedAt = System.nanoTime();
     private Optional<CompletableFuture<Node.Sign>> check = Optional.empty();
     private int failedChecks;
 
-    Connection(Node node) {
+    Subscription(Node node) {
       this.node = node;
     }
 
     /** Reads to the end, and says what ended it. */
     RequestProblem read(Duration timeout) throws InterruptedException {
-      Attempt attempt =
+      Exchange exchange =
           nodes.open(
               node,
               lastId.isEmpty() ? call : call.with("Last-Event-ID", lastId),
-              this::body,
+              line -> {
+                room.acquire();
+                arrived.add(line);
+              },
               arrived::add);
       try {
         return readLines(timeout.compareTo(longestSilence) < 0 ? timeout : longestSilence);
       } finally {
-        subscription.thenAccept(Flow.Subscription::cancel);
-        attempt.cancel();
+        exchange.close();
+        // Lets the reader pass the lines in its buffer, and notice the end.
+        room.release(Integer.MAX_VALUE - LINES_AHEAD);
       }
-    }
-
-    private BodySubscriber<byte[]> body(ResponseInfo response) {
-      return ProblemReader.isSuccess(response.statusCode(), response.headers())
-          ? BodySubscribers.fromLineSubscriber(
-              this, all -> new byte[0], StandardCharsets.UTF_8, null)
-          : BodySubscribers.ofByteArray();
     }
 
     private RequestProblem readLines(Duration firstSilence) throws InterruptedException {
@@ -157,7 +151,7 @@ final class EventStream {
           if (end.isPresent()) {
             return end.get();
           }
-          subscription.join().request(1);
+          room.release();
           heardAt = System.nanoTime();
         } else if (next != null) {
           return next instanceof Answer.Failed failed
@@ -249,27 +243,6 @@ final class EventStream {
       if (failedChecks == 0) {
         endOutage();
       }
-    }
-
-    @Override
-    public void onSubscribe(Flow.Subscription lines) {
-      subscription.complete(lines);
-      lines.request(LINES_AHEAD);
-    }
-
-    @Override
-    public void onNext(String line) {
-      arrived.add(line);
-    }
-
-    @Override
-    public void onError(Throwable thrown) {
-      // The request ends with it too.
-    }
-
-    @Override
-    public void onComplete() {
-      // The request ends too.
     }
   }
 }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends one request to one node after another, until it has an outcome or its time is over
- * (decision 0066). An instance serves one request, and runs on the caller's thread. Only the HTTP
- * exchanges, called <i>attempts</i>, run on other threads.
+ * (decision 0066). An instance serves one request, and runs on the caller's thread. The HTTP
+ * exchanges, called <i>attempts</i>, move to other threads if they take long.
  *
  * <h2>When the next node is asked</h2>
  *
@@ -318,7 +318,7 @@ final class Failover {
     }
     round.remove(node);
     if (isFit(node) && mayRepeat() && left() > 0) {
-      start(new Attempt(node, needsToken));
+      start(new Attempt(node, new Exchange(nodes, node, call), needsToken));
     } else if (needsToken) {
       nodes.budget.giveBack();
     }
@@ -486,7 +486,11 @@ final class Failover {
   private void start(Attempt attempt) {
     attempts++;
     open.add(attempt);
-    nodes.start(attempt, call, answer -> answered.add(new Answered(attempt, answer)));
+    nodes.start(
+        attempt,
+        call,
+        open.size() == 1 ? Math.min(left(), Node.TICK) : 0,
+        answer -> answered.add(new Answered(attempt, answer)));
   }
 
   /**
@@ -576,7 +580,7 @@ final class Failover {
   private void abandonOpenAttempts() {
     open.removeIf(this::withdraw);
     for (Attempt attempt : open) {
-      attempt.cancel();
+      attempt.exchange.close();
       // Suspect the node, so that the next request begins elsewhere even if the timeout is too
       // short for a probe to fail.
       if (left() <= 0 || isOverdue(attempt)) {

@@ -1,16 +1,14 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /**
  * One HTTP request, which can be sent to any node. Immutable. Paths are percent-encoded ({@link
@@ -211,16 +209,24 @@ public final class HttpCall {
         .map(field -> "without the field '" + field + "'");
   }
 
-  HttpRequest.Builder to(Node node, Credentials credentials) throws UnknownHostException {
-    HttpRequest.Builder request =
-        Endpoint.request(node, path, InetAddress::getAllByName)
-            .method(
-                method,
-                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-    credentials.addTo(request);
+  /** The request for a node, with these further headers: names and values, alternating. */
+  BasicClassicHttpRequest to(Node node, List<String> credentials) {
+    var request =
+        new BasicClassicHttpRequest(method, null, null, node.configured.getRawPath() + path);
+    request.addHeader("Host", node.configured.getRawAuthority());
+    for (int i = 0; i < credentials.size(); i += 2) {
+      request.addHeader(credentials.get(i), credentials.get(i + 1));
+    }
+    if (!request.containsHeader("User-Agent")) {
+      request.addHeader("User-Agent", "trefoil-java");
+    }
     headers.forEach(request::setHeader);
     if (node.isLearned()) {
       request.setHeader("Trefoil-Cluster", node.cluster);
+    }
+    if (body.length > 0 || method.equals("PUT") || method.equals("POST")) {
+      request.addHeader("Content-Length", body.length);
+      request.setEntity(new ByteArrayEntity(body, null));
     }
     return request;
   }

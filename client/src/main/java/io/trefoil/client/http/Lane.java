@@ -31,12 +31,33 @@ public final class Lane implements Executor {
   @Override
   public void execute(Runnable task) {
     synchronized (this) {
-      if (running >= limit.getAsInt()) {
+      if (!tryEnter()) {
         waiting.add(task);
         return;
       }
-      running++;
     }
+    continueWith(task);
+  }
+
+  /**
+   * Takes a place for work on the calling thread, which must end with {@link #leave} or {@link
+   * #continueWith}.
+   */
+  synchronized boolean tryEnter() {
+    boolean isFree = running < limit.getAsInt();
+    running += isFree ? 1 : 0;
+    return isFree;
+  }
+
+  void leave() {
+    Runnable task = next();
+    if (task != null) {
+      continueWith(task);
+    }
+  }
+
+  /** Passes the caller's place on to a task. */
+  void continueWith(Runnable task) {
     try {
       threads.execute(() -> work(task));
     } catch (OutOfMemoryError noThread) {

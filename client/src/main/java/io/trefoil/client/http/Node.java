@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * What the client knows about the health of one endpoint. Thread-safe.
@@ -51,6 +53,9 @@ final class Node {
   /** Where requests go. */
   final URI endpoint;
 
+  /** The endpoint at one IP address of its host, once that was looked up. */
+  volatile URI address;
+
   /** The endpoint as the application gave it. */
   final URI configured;
 
@@ -60,7 +65,7 @@ final class Node {
   final String cluster;
 
   /** Limits the requests that are open at this node, each of which needs a connection. */
-  final Executor lane;
+  final Lane lane;
 
   /** The name of the member that answered here last; empty text before the first answer. */
   volatile String name = "";
@@ -102,19 +107,20 @@ final class Node {
   private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
-    this(endpoint, endpoint, "", Runnable::run, prober);
+    this(endpoint, endpoint, "", new Lane(() -> 1, Runnable::run), prober);
   }
 
   Node(
       URI endpoint,
       URI configured,
       String cluster,
-      Executor lane,
+      Lane lane,
       Function<Node, CompletableFuture<Sign>> prober) {
     this.cluster = cluster;
     this.lane = lane;
     this.configured = configured;
     this.endpoint = endpoint;
+    this.address = endpoint;
     this.prober = prober;
   }
 
@@ -126,6 +132,18 @@ final class Node {
   /** Whether routed requests come here only if all other nodes fail them. */
   boolean isAvoided() {
     return isSuspect || isUnready;
+  }
+
+  /** Whether these headers may be sent here. Any header of the application could be a secret. */
+  boolean mayGet(List<String> credentials) {
+    return !isLearned()
+        || Endpoint.hasTls(endpoint)
+        || IntStream.range(0, credentials.size() / 2)
+            .allMatch(i -> credentials.get(2 * i).toLowerCase(Locale.ROOT).startsWith("trefoil-"));
+  }
+
+  boolean isLookupDue() {
+    return isConfigured() && System.nanoTime() - nextLookupAt >= 0;
   }
 
   boolean isLearned() {

@@ -2,17 +2,9 @@ package io.trefoil.client.http;
 
 import io.trefoil.client.RequestObserver;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -20,16 +12,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** The connections and threads of one client, and the order in which it asks the nodes. */
 final class Nodes {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+  private static final int PROBE_MILLIS = 3_000;
   private static final long LOOKUP_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
@@ -49,12 +43,17 @@ final class Nodes {
 
   private static final int CONNECTIONS_WITHOUT_QUORUM = 32;
 
+  /** So many bytes fit into the buffer of a socket, so sending them does not block. */
+  private static final int SMALL_BODY_BYTES = 8 << 10;
+
   /**
    * The configured endpoints, and then the alternate addresses of their names and the learned ones.
    */
   volatile List<Node> all;
 
   final RetryBudget budget;
+  final ConnectionPool pool = new ConnectionPool(CONNECTIONS + CONNECTIONS_WITHOUT_QUORUM);
+  final Optional<SSLContext> tls;
   final Sessions sessions = new Sessions();
   final RequestObserver observer;
   final Credentials credentials;
@@ -66,7 +65,6 @@ final class Nodes {
   /** How long the nodes know an Idempotency-Key; empty until a probe was answered. */
   volatile Optional<Duration> idempotencyTime = Optional.empty();
 
-  private final HttpClients http;
   private final Threads threads = new Threads();
   private final Discovery discovery = new Discovery(this, threads);
   private final boolean isRouting;
@@ -96,7 +94,7 @@ final class Nodes {
     this.current = all.get(0);
     this.credentials = credentials;
     this.wallClock = wallClock;
-    this.http = new HttpClients(endpoints, tls);
+    this.tls = tls;
   }
 
   Node newNode(URI endpoint, URI configured, String cluster) {
@@ -199,13 +197,34 @@ final class Nodes {
   /**
    * Sends a request once, as soon as a connection is free.
    *
-   * <p>It takes a thread of this client. {@link HttpClient#sendAsync} would depend on the JVM's
-   * common pool, which the application may have filled.
+   * @param quickNanos how long the calling thread may wait for the answer itself. Passing a request
+   *     to another thread and back costs as much as all the rest of it
    */
-  void start(Attempt attempt, HttpCall call, Consumer<Answer> then) {
+  void start(Attempt attempt, HttpCall call, long quickNanos, Consumer<Answer> then) {
+    Node node = attempt.node;
+    Runnable finish = () -> then.accept(ask(node, call, attempt.exchange, null));
+    int millis = (int) TimeUnit.NANOSECONDS.toMillis(quickNanos);
+    if (millis > 0
+        && call.body().length <= SMALL_BODY_BYTES
+        && !node.isLookupDue()
+        && !lacksQuorum(call)
+        && node.lane.tryEnter()) {
+      if (attempt.begin() && attempt.exchange.tryQuickly(millis)) {
+        node.lane.leave();
+        finish.run();
+      } else {
+        node.lane.continueWith(finish);
+      }
+      return;
+    }
     Runnable send =
-        () -> attempt.send(() -> then.accept(ask(attempt.node, call, BodyHandlers.ofByteArray())));
-    attempt.node.lane.execute(
+        () -> {
+          lookUpIfDue(node);
+          if (attempt.begin()) {
+            finish.run();
+          }
+        };
+    node.lane.execute(
         () -> {
           if (lacksQuorum(call)) {
             withoutQuorum.execute(send);
@@ -216,32 +235,27 @@ final class Nodes {
   }
 
   /** Opens a stream, which does not count against the limit on connections. */
-  Attempt open(Node node, HttpCall call, BodyHandler<byte[]> body, Consumer<Answer> then) {
-    var attempt = new Attempt(node, false);
-    threads.execute(() -> attempt.send(() -> then.accept(ask(node, call, body))));
-    return attempt;
+  Exchange open(Node node, HttpCall call, Exchange.Lines lines, Consumer<Answer> then) {
+    var exchange = new Exchange(this, node, call);
+    threads.execute(
+        () -> {
+          lookUpIfDue(node);
+          then.accept(ask(node, call, exchange, lines));
+        });
+    return exchange;
   }
 
   /** Sends a short request for the client's own needs, on this thread. */
-  HttpResponse<byte[]> inquire(Node node, HttpCall call) throws IOException, InterruptedException {
-    return send(
-        node,
-        call.to(node, credentials).timeout(PROBE_TIMEOUT).build(),
-        BodyHandlers.ofByteArray());
+  HttpReply inquire(Node node, HttpCall call) throws IOException, InterruptedException {
+    lookUpIfDue(node);
+    return noted(node, new Exchange(this, node, call).finish(PROBE_MILLIS, null));
   }
 
-  private Answer ask(Node node, HttpCall call, BodyHandler<byte[]> body) {
+  private Answer ask(Node node, HttpCall call, Exchange exchange, Exchange.@Nullable Lines lines) {
     try {
-      HttpRequest request = call.to(node, credentials).build();
-      HttpResponse<byte[]> response = send(node, request, body);
-      if (response.statusCode() == 401 && credentials.haveChangedSince(request)) {
-        response = send(node, call.to(node, credentials).build(), body);
-      }
-      Answer answer = ProblemReader.answer(node.endpoint, call, response);
-      if (node.isLearned()) {
-        return ProblemReader.ofLearned(call, answer);
-      }
-      return node.isAlternate() ? ProblemReader.ofAlternate(answer) : answer;
+      Answer answer =
+          ProblemReader.answer(node.endpoint, call, noted(node, exchange.finish(0, lines)));
+      return node.isLearned() ? ProblemReader.ofLearned(call, answer) : answer;
     } catch (IOException e) {
       return new Answer.Failed(ProblemReader.of(node.endpoint, call, e));
     } catch (InterruptedException e) {
@@ -251,40 +265,32 @@ final class Nodes {
     }
   }
 
-  private <T> HttpResponse<T> send(Node node, HttpRequest request, BodyHandler<T> body)
-      throws IOException, InterruptedException {
-    if (isClosed()) {
-      throw new InterruptedException();
+  private HttpReply noted(Node node, HttpReply reply) {
+    if (isRouting && !reply.header("Trefoil-Epoch").isEmpty()) {
+      node.name = reply.header(Answer.COORDINATOR);
+      discovery.refreshIfDue();
     }
-    if (node.isLearned() && !HttpClients.hasTls(node.endpoint) && !credentials.areAnonymous()) {
-      throw new ConnectException("without TLS, credentials go only to configured addresses");
-    }
-    if (node.isConfigured() && System.nanoTime() - node.nextLookupAt >= 0) {
-      lookUp(node.configured);
-      node.nextLookupAt = System.nanoTime() + LOOKUP_NANOS;
-    }
-    try {
-      HttpResponse<T> response = http.of(node).send(request, body);
-      if (isRouting && response.headers().firstValue("Trefoil-Epoch").isPresent()) {
-        node.name = response.headers().firstValue(Answer.COORDINATOR).orElse("");
-        discovery.refreshIfDue();
-      }
-      return response;
-    } catch (IllegalArgumentException malformedAnswer) {
-      throw new IOException(malformedAnswer);
-    }
+    return reply;
   }
 
   /**
-   * Updates the alternate addresses of an endpoint. Java resolves the name for the request anyway,
-   * and caches the result.
+   * Updates the addresses of a configured name, which Java caches. The node keeps its own for as
+   * long as the name has it.
    */
-  private void lookUp(URI endpoint) {
+  private void lookUpIfDue(Node node) {
+    if (!node.isLookupDue()) {
+      return;
+    }
     try {
-      replaceAlternates(endpoint, Endpoint.alternates(endpoint, InetAddress::getAllByName));
+      List<URI> addresses = Endpoint.nodesOf(node.configured);
+      URI own = addresses.contains(node.address) ? node.address : addresses.get(0);
+      node.address = own;
+      replaceAlternates(
+          node.configured, addresses.stream().filter(each -> !each.equals(own)).toList());
     } catch (UnknownHostException e) {
       // The known addresses stay. The request reports the error, unless a proxy resolves the name.
     }
+    node.nextLookupAt = System.nanoTime() + LOOKUP_NANOS;
   }
 
   private synchronized void replaceAlternates(URI endpoint, List<URI> addresses) {
@@ -308,8 +314,7 @@ final class Nodes {
             sign.complete(isReady(node) ? Node.Sign.READY : Node.Sign.DOWN);
           } catch (IOException | InterruptedException | RuntimeException | Error e) {
             node.suspect();
-            boolean isMute =
-                e instanceof HttpTimeoutException && !(e instanceof HttpConnectTimeoutException);
+            boolean isMute = e instanceof SocketTimeoutException;
             sign.complete(isMute ? Node.Sign.NONE : Node.Sign.DOWN);
           }
         });
@@ -318,21 +323,20 @@ final class Nodes {
 
   private boolean isReady(Node node) throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    HttpResponse<byte[]> response = inquire(node, HttpCall.of("OPTIONS", "/", new byte[0]));
-    if (node.isLearned() && !ProblemReader.isSuccess(response.statusCode(), response.headers())) {
+    HttpReply response =
+        inquire(node, HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ));
+    if (node.isLearned() && !response.isSuccess()) {
       node.isUnready = true;
       node.suspect();
       return false;
     }
-    response
-        .headers()
-        .firstValue("Trefoil-Idempotency-Time")
+    Optional.of(response.header("Trefoil-Idempotency-Time"))
         .filter(time -> time.matches("[0-9]{1,10}ms"))
         .ifPresent(
             time ->
                 idempotencyTime =
                     Optional.of(Duration.ofMillis(Long.parseLong(time.replace("ms", "")))));
-    node.isUnready = response.statusCode() >= 502;
+    node.isUnready = response.status() >= 502;
     if (node.isUnready) {
       node.suspect();
       return false;
@@ -349,6 +353,6 @@ final class Nodes {
 
   void close() {
     threads.close();
-    http.close();
+    pool.close();
   }
 }

@@ -7,13 +7,9 @@ import io.trefoil.client.RequestProblem;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
-import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -30,15 +26,10 @@ final class ProblemReader {
 
   private ProblemReader() {}
 
-  /** Whether this is a success of a node, and not of another server at the same address. */
-  static boolean isSuccess(int status, HttpHeaders headers) {
-    return status / 100 == 2 && headers.firstValue(Answer.COORDINATOR).isPresent();
-  }
-
   /** What a complete response means. */
-  static Answer answer(URI endpoint, HttpCall call, HttpResponse<byte[]> response) {
-    int status = response.statusCode();
-    if (isSuccess(status, response.headers())) {
+  static Answer answer(URI endpoint, HttpCall call, HttpReply response) {
+    int status = response.status();
+    if (response.isSuccess()) {
       var done = new Answer.Done(endpoint, response);
       return call.flawOf(done)
           .<Answer>map(
@@ -87,22 +78,9 @@ final class ProblemReader {
     if (first instanceof Error) {
       return ofClient(endpoint, call, first);
     }
-    if (thrown instanceof HttpConnectTimeoutException) {
-      return unreachable(endpoint, CONNECT_TIMEOUT);
-    }
-    if (thrown instanceof UnknownHostException || first instanceof UnresolvedAddressException) {
-      return unreachable(endpoint, "its host name cannot be resolved");
-    }
-    if (thrown instanceof ConnectException) {
-      return unreachable(endpoint, "the connection was refused");
-    }
-    // Java reports this only for the first bytes from a server, during the handshake. So the
-    // request was not sent.
-    boolean isPlain =
-        first instanceof SSLException
-            && String.valueOf(first.getMessage()).contains("plaintext connection");
-    if (thrown instanceof SSLHandshakeException || isPlain) {
-      return unreachable(endpoint, "no TLS connection (" + first.getMessage() + ")");
+    if (thrown instanceof Connection.NotConnectedException
+        || thrown instanceof SSLHandshakeException) {
+      return unreachable(endpoint, whyNotConnected(thrown, first));
     }
     return noAnswer(endpoint, call, "closed the connection before it answered");
   }
@@ -113,28 +91,13 @@ final class ProblemReader {
    */
   static RequestProblem ofClient(URI endpoint, HttpCall call, Throwable thrown) {
     Throwable first = rootCause(thrown);
-    if (thrown instanceof InternalError && first instanceof SocketException noSocket) {
-      return of(endpoint, call, noSocket);
-    }
+
     String detail =
         "the client has failed, not the node: "
             + thrown
             + (first == thrown ? "" : ", caused by " + first);
     return Problems.noticed(
         "client-error", outcome(call.isRead(), OutcomeKind.UNKNOWN), detail, endpoint);
-  }
-
-  /**
-   * A proxy that routes by host name rejects a request to its bare address. That must not end the
-   * request, which may succeed under the name.
-   */
-  static Answer ofAlternate(Answer answer) {
-    return answer instanceof Answer.Failed failed
-            && failed.problem().document().isMissingNode()
-            && failed.problem().outcome() == OutcomeKind.NONE
-        ? new Answer.Failed(
-            Problems.notDone("unreachable", failed.problem().detail(), failed.problem().endpoint()))
-        : answer;
   }
 
   /**
@@ -153,6 +116,21 @@ final class ProblemReader {
     return problem.status() == 401 || problem.status() == 421
         ? new Answer.Failed(unreachable(problem.endpoint(), problem.detail()))
         : answer;
+  }
+
+  private static String whyNotConnected(IOException thrown, Throwable first) {
+    if (first instanceof SocketTimeoutException) {
+      return CONNECT_TIMEOUT;
+    }
+    if (first instanceof UnknownHostException) {
+      return "its host name cannot be resolved";
+    }
+    if (thrown instanceof SSLException || thrown.getCause() instanceof SSLException) {
+      return "no TLS connection (" + first.getMessage() + ")";
+    }
+    return first instanceof ConnectException
+        ? "the connection was refused"
+        : String.valueOf(first.getMessage());
   }
 
   private static Throwable rootCause(Throwable thrown) {
@@ -202,8 +180,8 @@ final class ProblemReader {
     return isRead && reported == OutcomeKind.UNKNOWN ? OutcomeKind.NONE : reported;
   }
 
-  private static Duration retryAfter(HttpResponse<?> response) {
-    String seconds = response.headers().firstValue("Retry-After").orElse("");
+  private static Duration retryAfter(HttpReply response) {
+    String seconds = response.header("Retry-After");
     return seconds.matches("[0-9]{1,4}")
         ? Duration.ofSeconds(Long.parseLong(seconds))
         : Duration.ZERO;

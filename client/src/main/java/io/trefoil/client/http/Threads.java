@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -19,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Threads implements Executor {
   private static final String NAME = "trefoil-client";
-  private static final int IDLE_SECONDS = 2;
+
   private static final Optional<Virtual> VIRTUAL = Virtual.find();
 
   private final ExecutorService platform =
@@ -57,21 +56,6 @@ final class Threads implements Executor {
     Thread thread = VIRTUAL.orElseThrow().factory.newThread(work);
     thread.setName(NAME);
     return thread;
-  }
-
-  /** A few threads for work that does not block. They end when they are idle. */
-  static Executor fixedPool() {
-    int size = Math.max(2, Runtime.getRuntime().availableProcessors());
-    var pool =
-        new ThreadPoolExecutor(
-            size,
-            size,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            Threads::newPlatformThread);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   private static Thread newPlatformThread(Runnable work) {

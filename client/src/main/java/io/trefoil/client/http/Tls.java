@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyManagementException;
 import java.security.KeyStore;
-import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
@@ -17,11 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLContextSpi;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLServerSocketFactory;
-import javax.net.ssl.SSLSessionContext;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -71,14 +64,6 @@ public final class Tls {
     }
   }
 
-  /**
-   * A context that checks certificates against this host name, whichever address it connects to.
-   */
-  static SSLContext forHost(SSLContext context, String host) {
-    return new SSLContext(
-        new ForHost(context, host), context.getProvider(), context.getProtocol()) {};
-  }
-
   private static Collection<? extends Certificate> certificates(Path file) {
     try {
       var all =
@@ -102,51 +87,5 @@ public final class Tls {
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     managers.init(store);
     return managers;
-  }
-
-  private static final class ForHost extends SSLContextSpi {
-    private final SSLContext context;
-    private final String host;
-
-    ForHost(SSLContext context, String host) {
-      this.context = context;
-      this.host = host;
-    }
-
-    @Override
-    protected SSLEngine engineCreateSSLEngine(String address, int port) {
-      return context.createSSLEngine(host, port);
-    }
-
-    @Override
-    protected SSLEngine engineCreateSSLEngine() {
-      return context.createSSLEngine();
-    }
-
-    @Override
-    protected void engineInit(KeyManager[] identity, TrustManager[] trust, SecureRandom random)
-        throws KeyManagementException {
-      context.init(identity, trust, random);
-    }
-
-    @Override
-    protected SSLSocketFactory engineGetSocketFactory() {
-      return context.getSocketFactory();
-    }
-
-    @Override
-    protected SSLServerSocketFactory engineGetServerSocketFactory() {
-      return context.getServerSocketFactory();
-    }
-
-    @Override
-    protected SSLSessionContext engineGetServerSessionContext() {
-      return context.getServerSessionContext();
-    }
-
-    @Override
-    protected SSLSessionContext engineGetClientSessionContext() {
-      return context.getClientSessionContext();
-    }
   }
 }

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URI;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,18 +37,14 @@ class EndpointTest {
 
   @ParameterizedTest
   @CsvSource({
-    "my_node:8080,        http://127.0.0.2:8080/v1/x",
-    "http://my_node/kv,   http://127.0.0.2/kv/v1/x"
+    "my_node:8080, my_node, 8080",
+    "http://my_node/kv, my_node, 80",
+    "https://[::1], ::1, 443",
+    "[::1]:81, ::1, 81"
   })
-  void aNameWithAnUnderscoreIsReplacedByItsAddress(String typed, String uri) throws IOException {
-    URI endpoint = Endpoint.parse(typed);
-
-    var request =
-        Endpoint.request(
-                new Node(endpoint, null), "/v1/x", host -> InetAddress.getAllByName("127.0.0.2"))
-            .build();
-
-    assertEquals(uri, request.uri().toString());
+  void hostAndPortAreFoundInEveryForm(String typed, String host, int port) {
+    assertEquals(host, Endpoint.hostOf(Endpoint.parse(typed)));
+    assertEquals(port, Endpoint.portOf(Endpoint.parse(typed)));
   }
 
   @ParameterizedTest
