@@ -11,8 +11,10 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.load.redis.RedisAddress;
+import io.trefoil.cli.load.redis.RedisContents;
 import io.trefoil.cli.load.redis.RedisExport;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Throttle;
@@ -155,11 +157,16 @@ public final class LoadCommand extends ResultCommand {
       description = "Use only records whose keys are in this file, one per line.")
   private Path only;
 
+  @Option(
+      names = "--source-ca",
+      paramLabel = "FILE",
+      description = "Also trust the certificates in this PEM file for a rediss:// source.")
+  private Path sourceAuthorities;
+
   /// Whether the cluster is lost: a record has failed, and no other has succeeded for too long.
   private volatile boolean isStalled;
 
-  /// What a Redis has that cannot be carried over.
-  private List<String> leftOut = List.of();
+  private RedisContents redis = RedisContents.NONE;
 
   @Override
   protected void run() throws InterruptedException {
@@ -187,16 +194,20 @@ public final class LoadCommand extends ResultCommand {
         RedisAddress.parse(file.toString(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
     Path copy = temporaryFile();
     try (Writer lines = Files.newBufferedWriter(copy, StandardOpenOption.WRITE)) {
-      leftOut = RedisExport.run(address, lines, console);
+      redis = RedisExport.run(address, Optional.ofNullable(sourceAuthorities), lines, console);
       lines.flush();
       ExitCode code = run(copy, client);
-      return code == ExitCode.OK && !leftOut.isEmpty() ? ExitCode.REFUSED : code;
+      return code == ExitCode.OK && !redis.leftOut().isEmpty() ? ExitCode.REFUSED : code;
     } finally {
       Files.deleteIfExists(copy);
     }
   }
 
   private void check() {
+    if (sourceAuthorities != null && !file.toString().matches("(rediss|valkeys):.*")) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--source-ca is only for a rediss:// source");
+    }
     if (isRedis() && format != FileFormat.TSV) {
       throw new CommandFailedException(ExitCode.USAGE, "--format is only for files");
     }
@@ -309,7 +320,9 @@ public final class LoadCommand extends ResultCommand {
               LoadState.unsaved(console));
       reports.put("equal", run(verifying, records, settings));
     }
-    print(reports);
+    List<String> extra =
+        reports.containsKey("equal") && only == null && !isStalled ? onlyIn(client) : List.of();
+    print(reports, extra);
     ExitCode worst =
         reports.values().stream().map(LoadReport::exitCode).max(naturalOrder()).orElseThrow();
     if (worst == ExitCode.OK && !unused.isEmpty()) {
@@ -318,7 +331,21 @@ public final class LoadCommand extends ResultCommand {
           "%d lines of %s are the key of no record, such as '%s'"
               .formatted(unused.size(), only, OneLine.of(unused.iterator().next())));
     }
-    return worst;
+    return worst == ExitCode.OK && !extra.isEmpty() ? ExitCode.REFUSED : worst;
+  }
+
+  /// A token that is limited to a prefix can copy a server whose keys all have it, but cannot list
+  /// the rest.
+  private List<String> onlyIn(Trefoil client) {
+    try {
+      return redis.onlyIn(client);
+    } catch (TrefoilException e) {
+      if (e.problem().status() != 403) {
+        throw e;
+      }
+      console.message("warning: keys that only Trefoil has were not looked for. " + e.getMessage());
+      return List.of();
+    }
   }
 
   /// A pipe has no place for a state, and need not give the same records again. The state of a file
@@ -421,15 +448,17 @@ public final class LoadCommand extends ResultCommand {
     return only == null || listed.contains(key.text());
   }
 
-  private void print(Map<String, LoadReport> reports) {
+  private void print(Map<String, LoadReport> reports, List<String> extra) {
     if (isJson()) {
       ObjectNode json = document();
       reports.forEach((participle, report) -> json.set(participle, report.json(participle)));
-      leftOut.forEach(each -> json.withArray("notCopied").add(each));
+      extra.forEach(each -> json.withArray("onlyInTrefoil").add(each));
+      redis.leftOut().forEach(each -> json.withArray("notCopied").add(each));
       console.json(json);
     } else {
       reports.forEach((participle, report) -> report.lines(participle).forEach(console::print));
-      leftOut.forEach(each -> console.print("not copied: " + each));
+      extra.forEach(each -> console.print("only in Trefoil: " + each));
+      redis.leftOut().forEach(each -> console.print("not copied: " + each));
     }
   }
 }

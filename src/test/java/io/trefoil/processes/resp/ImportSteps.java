@@ -56,6 +56,20 @@ record ImportSteps(RespCluster cluster, ValkeyServer valkey) {
           Long.parseLong(
               SameRepliesIT.withoutStall(target.run(commands("TTL ÿ"))).getFirst().text()),
           3_600.0);
+
+      source.run(commands("SELECT 5; DEL n7; REPLICAOF 127.0.0.1 1"));
+      try {
+        assertEquals(
+            ExitCode.REFUSED.code(),
+            console.run("load", valkey.url() + "/5", "--verify", node, token, Retrying.OPTION),
+            console::err);
+      } finally {
+        source.run(commands("REPLICAOF NO ONE"));
+      }
+      assertEquals(
+          List.of("only in Trefoil: 'n7' of database 5"),
+          console.out().lines().filter(line -> line.startsWith("only in")).toList());
+      assertTrue(console.err().contains("has no connection to its master"), console::err);
     }
     assertEquals(
         ExitCode.USAGE.code(),

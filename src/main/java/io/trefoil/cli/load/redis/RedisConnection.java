@@ -1,5 +1,6 @@
 package io.trefoil.cli.load.redis;
 
+import io.trefoil.client.http.Tls;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.Numbers;
@@ -12,13 +13,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /// A blocking connection in RESP2. Several commands can be sent before their replies are read.
 final class RedisConnection implements AutoCloseable {
@@ -34,8 +35,13 @@ final class RedisConnection implements AutoCloseable {
   private final OutputStream out;
 
   /// Connects and authenticates.
-  RedisConnection(RedisAddress address) throws IOException {
-    socket = address.hasTls() ? SSLSocketFactory.getDefault().createSocket() : new Socket();
+  RedisConnection(RedisAddress address, Optional<Path> authorities) throws IOException {
+    socket =
+        address.hasTls()
+            ? Tls.context(null, Tls.trust(authorities).getTrustManagers())
+                .getSocketFactory()
+                .createSocket()
+            : new Socket();
     try {
       if (socket instanceof SSLSocket tls) {
         SSLParameters parameters = tls.getSSLParameters();

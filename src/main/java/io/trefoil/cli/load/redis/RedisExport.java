@@ -14,14 +14,19 @@ import java.io.IOException;
 import java.io.Writer;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 
 /// Writes the keys of a running Redis or Valkey as lines for `trefoil load`. It reads key by key,
 /// with commands that hosted servers allow too, so the result is no snapshot.
@@ -33,6 +38,23 @@ public final class RedisExport {
   /// How Redis and Valkey say that some fields of hashes expire.
   private static final String FIELDS_EXPIRE = ".*(subexpiry|keys_with_volatile_items)=[1-9].*";
 
+  private static final String IN_CLUSTER = "cluster_enabled:1";
+
+  /// Lines of INFO which show that a server's data may not be current and complete, with their
+  /// warnings.
+  private static final List<Map.Entry<String, String>> DOUBTS =
+      List.of(
+          Map.entry(
+              IN_CLUSTER,
+              "has only a part of a Redis Cluster; load each of its masters. --verify cannot tell which keys only Trefoil has"),
+          Map.entry(
+              "role:(slave|replica)", "is a replica, and may be behind; load its master instead"),
+          Map.entry(
+              "master_link_status:down",
+              "has no connection to its master, so its data may be old or incomplete"),
+          Map.entry("(async_)?loading:1", "is still loading its data"),
+          Map.entry("evicted_keys:[1-9].*", "has evicted keys for lack of memory"));
+
   private record Database(int number, long keys, boolean hasExpiringFields) {}
 
   private interface Step {
@@ -42,6 +64,7 @@ public final class RedisExport {
   private final RedisConnection server;
   private final Writer lines;
   private final List<String> leftOut = new ArrayList<>();
+  private final Map<Integer, Set<Bytes>> names = new TreeMap<>();
 
   private RedisExport(RedisConnection server, Writer lines) {
     this.server = server;
@@ -50,14 +73,19 @@ public final class RedisExport {
 
   /// Reads all keys, with a progress bar.
   ///
-  /// @return a message for each key or database that cannot be carried over
-  public static List<String> run(RedisAddress address, Writer lines, Console console)
+  /// @param authorities a PEM file with further certificates to trust
+  public static RedisContents run(
+      RedisAddress address, Optional<Path> authorities, Writer lines, Console console)
       throws IOException {
-    try (var server = new RedisConnection(address)) {
+    try (var server = new RedisConnection(address, authorities)) {
       var export = new RedisExport(server, lines);
-      if (export.info("cluster").contains("cluster_enabled:1")) {
-        console.message(address + " has only a part of a Redis Cluster; load each of its masters");
-      }
+      String before = export.info("default");
+      DOUBTS.stream()
+          .filter(doubt -> before.lines().anyMatch(line -> line.matches(doubt.getKey())))
+          .forEach(doubt -> console.message("warning: " + address + " " + doubt.getValue()));
+      IntStream.range(0, StoredKeys.DATABASES)
+          .filter(number -> address.database().orElse(number) == number)
+          .forEach(number -> export.names.put(number, new HashSet<>()));
       List<Database> databases =
           export
               .databases()
@@ -74,10 +102,21 @@ public final class RedisExport {
           export.copy(database, progress);
         }
       }
-      return export.leftOut;
-    } catch (IOException | CommandException failure) {
+      if (!changes(before).equals(changes(export.info("default")))) {
+        console.message(
+            "warning: "
+                + address
+                + " may have changed while it was read; stop its writers, and load it again");
+      }
+      return new RedisContents(
+          export.leftOut, before.contains(IN_CLUSTER) ? Map.of() : export.names);
+    } catch (IOException | CommandException | IllegalArgumentException failure) {
       throw new IOException("cannot copy " + address + ": " + reason(failure), failure);
     }
+  }
+
+  private static List<String> changes(String info) {
+    return info.lines().filter(line -> line.startsWith("rdb_changes_since_last_save:")).toList();
   }
 
   private static String reason(Exception failure) {
@@ -85,6 +124,9 @@ public final class RedisExport {
       case EOFException _ -> "it has closed the connection";
       case SocketTimeoutException _ ->
           "it does not answer; check the port, and use rediss:// only for TLS";
+      case SSLHandshakeException error
+          when String.valueOf(error.getMessage()).contains("PKIX path building") ->
+          "its certificate is not from an authority that Java trusts; name yours with --source-ca";
       case UnknownHostException _ -> "there is no such host";
       case CommandException error when error.getMessage().startsWith("NOAUTH") ->
           "it needs a password; set REDISCLI_AUTH, or use redis://:PASSWORD@HOST";
@@ -117,7 +159,7 @@ public final class RedisExport {
     }
     server.ask("SELECT", Integer.toString(database.number));
     // SCAN may return a key twice.
-    Set<Bytes> seen = new HashSet<>();
+    Set<Bytes> seen = names.get(database.number);
     String cursor = "0";
     do {
       List<Bytes> page = server.ask("SCAN", cursor, "COUNT", PAGE);
