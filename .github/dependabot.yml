@@ -3,7 +3,7 @@ version: 2
 updates:
   - package-ecosystem: maven
     # /libraries includes its modules: the client, the test kit and the Quarkus extension.
-    directories: ["/", "/libraries", "/examples/shop", "/bench/ycsb"]
+    directories: ["/", "/libraries", "/examples/shop", "/examples/caches", "/bench/ycsb"]
     schedule: {interval: weekly}
     cooldown: {default-days: 7}
     open-pull-requests-limit: 10

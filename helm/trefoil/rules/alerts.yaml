@@ -142,6 +142,13 @@
   annotations:
     summary: "{{ $value }} operations per second end with an unknown outcome."
     runbook_url: "@RUNBOOKS@/TrefoilOutcomesUnknown.md"
+- alert: TrefoilSizeLimit
+  expr: sum by (event) (increase(trefoil_resp_size_limits_total{job="@JOB@",namespace="@NAMESPACE@"}[30m])) > 0
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: "A Redis client has met a size limit ({{ $labels.event }})."
+    runbook_url: "@RUNBOOKS@/TrefoilSizeLimit.md"
 - alert: TrefoilSlowOperations
   expr: >-
     histogram_quantile(0.99, sum by (le)

@@ -86,6 +86,10 @@ final class LuaHeap {
     return new String(bytes, ISO_8859_1);
   }
 
+  int used() {
+    return used;
+  }
+
   byte[] snapshot() {
     byte[] bytes = new byte[used];
     memory.get(0, bytes);

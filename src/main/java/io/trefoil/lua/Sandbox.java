@@ -8,7 +8,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /// Runs Lua scripts, isolated from each other and from the process. Each thread has its own Lua
@@ -44,6 +46,12 @@ public final class Sandbox {
   private static final int STEPS_PER_SOURCE_BYTE = 2;
   private static final int ALLOCATED_BYTES_PER_STEP = 32;
 
+  /// Shorter scripts are compiled for each run. The simulator has only those, so its runs do not
+  /// depend on each other.
+  private static final int MIN_CACHED_SOURCE_BYTES = 512;
+
+  private static final int MAX_CACHED_BYTES = 3 << 20;
+
   private static final ThreadLocal<Sandbox> OF_THREAD = new ThreadLocal<>();
 
   private final LuaHeap heap = new LuaHeap();
@@ -54,6 +62,10 @@ public final class Sandbox {
 
   /// The heap as `sandbox.lua` left it; null while the sandbox is still being set up.
   private byte[] fresh;
+
+  /// For recent long scripts, the heap just after they were compiled. The least recently used comes
+  /// first.
+  private final SequencedMap<String, byte[]> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
   private DeadlineMeter meter;
   private Host host;
@@ -149,19 +161,37 @@ public final class Sandbox {
 
   private Ending compileThen(String source, StepMeter steps, Supplier<Ending> next) {
     meter = new DeadlineMeter(steps);
-    meter.charge(STEPS_PER_RUN + (long) STEPS_PER_SOURCE_BYTE * source.length());
-    heap.restore(fresh);
+    byte[] cached = compiled.get(source);
+    meter.charge(
+        STEPS_PER_RUN + (cached == null ? (long) STEPS_PER_SOURCE_BYTE * source.length() : 0));
+    heap.restore(cached == null ? fresh : cached);
     stopped = null;
     lua.call(Api.SETHOOK, hook, COUNT_MASK, INSTRUCTIONS_PER_HOOK);
     long locale = CFunctions.call(useLocale, plainLocale, 0, 0, 0);
     try {
-      return protectedCall(() -> lua.compile("user_script", source))
+      return cached != null || compileAndKeep(source)
           ? next.get()
           : new Malformed((String) lua.read(2, 0, meter));
     } finally {
       host = null;
       CFunctions.call(useLocale, locale, 0, 0, 0);
     }
+  }
+
+  private boolean compileAndKeep(String source) {
+    boolean isCompiled = protectedCall(() -> lua.compile("user_script", source));
+    if (isCompiled
+        && source.length() >= MIN_CACHED_SOURCE_BYTES
+        && heap.used() <= MAX_CACHED_BYTES / 2) {
+      compiled.put(source, heap.snapshot());
+      while (compiled.entrySet().stream()
+              .mapToInt(each -> each.getKey().length() + each.getValue().length)
+              .sum()
+          > MAX_CACHED_BYTES) {
+        compiled.pollFirstEntry();
+      }
+    }
+    return isCompiled;
   }
 
   private Ending execute(String source, LuaTable globals, Host host) {

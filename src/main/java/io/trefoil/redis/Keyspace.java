@@ -3,6 +3,7 @@ package io.trefoil.redis;
 import io.trefoil.core.model.Record;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,25 @@ public final class Keyspace {
     Map<KeyName, Slot.State> writes = states();
     writes.values().removeIf(state -> !state.wasWritten());
     return writes;
+  }
+
+  /// The largest of the values that are near the size limit, or were refused for it. One is enough
+  /// to alert the operator.
+  public List<LargeValue> largeValues() {
+    List<LargeValue> large = new ArrayList<>(0);
+    slots.forEach(
+        (name, slot) -> {
+          if (slot.largeBytes() > 0) {
+            large.add(new LargeValue(name, slot.largeBytes()));
+          }
+        });
+    large.sort(Comparator.comparingLong(LargeValue::bytes));
+    return large.isEmpty() ? large : List.of(large.getLast());
+  }
+
+  /// Leaves the decoded collections to later programs.
+  public void close() {
+    slots.values().forEach(Slot::close);
   }
 
   /// Returns an action that undoes all later writes and messages.

@@ -15,8 +15,8 @@ public final class Slot {
   /// @param wasWritten whether any command wrote, be it the same value
   public record State(Optional<Value> value, long expiresAtMillis, boolean wasWritten) {}
 
-  /// To decode or to encode a collection.
-  private static final long WORK_PER_BYTE = 10;
+  private static final long DECODING_WORK_PER_BYTE = 10;
+  private static final long ENCODING_WORK_PER_BYTE = 3;
 
   private final Keyspace keys;
 
@@ -27,6 +27,12 @@ public final class Slot {
   private long expiresAtMillis;
   private boolean wasWritten;
   private boolean wasDecoded;
+
+  /// See [LargeValue#bytes]; 0 if there is nothing to report.
+  private long largeBytes;
+
+  /// The collection as it was last decoded or encoded, unless it has changed since.
+  private Optional<StructureCache.Decoded> reusable = Optional.empty();
 
   /// @param record empty if the key has no value
   Slot(Keyspace keys, Optional<Record> record) {
@@ -87,15 +93,42 @@ public final class Slot {
   @SuppressWarnings("unchecked")
   public <T extends Structure> Optional<T> structure(KeyType type, Function<byte[], T> decoder) {
     requireType(type);
-    if (decoded.isEmpty()) {
-      charge(codingWork());
-      decoded = encoded.map(value -> decoder.apply(value.bytes()));
+    if (decoded.isEmpty() && encoded.isPresent()) {
+      byte[] bytes = encoded.get().bytes();
+      Structure found =
+          StructureCache.take(type, bytes)
+              .orElseGet(
+                  () -> {
+                    charge(DECODING_WORK_PER_BYTE * bytes.length);
+                    return decoder.apply(bytes);
+                  });
+      found.attach(this);
+      reusable = Optional.of(new StructureCache.Decoded(bytes, found));
+      countElements(found.elementCount());
+      decoded = Optional.of(found);
     }
     return (Optional<T>) decoded;
   }
 
-  private long codingWork() {
-    return WORK_PER_BYTE * encoded.map(value -> value.bytes().length).orElse(0);
+  /// Stops the program before it changes the collection, if it could not pay for encoding it. Its
+  /// next run then finds the collection in the cache.
+  public void requireWorkToEncode() {
+    if (encodingWork() > keys.budget().left()) {
+      charge(encodingWork());
+    }
+  }
+
+  private long encodingWork() {
+    return ENCODING_WORK_PER_BYTE * encoded.map(value -> value.bytes().length).orElse(0);
+  }
+
+  long largeBytes() {
+    return largeBytes;
+  }
+
+  /// Leaves the collection to later programs. The slot must not be used afterwards.
+  void close() {
+    reusable.ifPresent(StructureCache::put);
   }
 
   private void requireType(KeyType type) {
@@ -105,8 +138,11 @@ public final class Slot {
     }
   }
 
-  /// Refuses a value of so many bytes if it is above the limit.
+  /// Refuses a collection of so many bytes if it is above the limit.
   public void requireRoom(long bytes) {
+    if (100 * bytes > (long) LargeValue.NEARLY_FULL * keys.context().maxValueBytes()) {
+      largeBytes = Math.max(largeBytes, bytes);
+    }
     requireRoom("value", bytes);
   }
 
@@ -117,6 +153,7 @@ public final class Slot {
 
   private void requireRoom(String what, long bytes) {
     if (bytes > keys.context().maxValueBytes()) {
+      largeBytes = bytes;
       throw new CommandException(
           "ERR "
               + what
@@ -136,6 +173,7 @@ public final class Slot {
   /// Writes a new or changed collection, and deletes an empty one. The expiry stays. A command
   /// calls [#requireRoom] before it lets a collection grow.
   public void store(Structure structure) {
+    reusable = Optional.empty();
     if (structure.isEmpty()) {
       delete();
     } else {
@@ -179,7 +217,10 @@ public final class Slot {
   public State state() {
     if (encoded.isEmpty()) {
       encoded = decoded.map(changed -> new Value(changed.encode(), changed.type().contentType()));
-      keys.budget().add(codingWork());
+      keys.budget().add(encodingWork());
+      reusable =
+          decoded.map(
+              changed -> new StructureCache.Decoded(encoded.orElseThrow().bytes(), changed));
     }
     return new State(encoded, expiresAtMillis, wasWritten);
   }

@@ -10,4 +10,10 @@ public interface Structure {
 
   /// The bytes that are stored.
   byte[] encode();
+
+  /// The number of its strings: fields, values, members and scores.
+  int elementCount();
+
+  /// Sets the slot that gets its changes from now on; null while it is in the [StructureCache].
+  void attach(Slot slot);
 }

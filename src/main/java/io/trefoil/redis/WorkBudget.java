@@ -11,7 +11,9 @@ import io.trefoil.lua.StepMeter;
 /// 1. **Work is counted, not measured.** The unit is an estimated nanosecond. Commands [#charge]
 ///    for the bytes and entries that they touch, and a Lua script charges its steps to the same
 ///    budget through [#forScript]. The same program on the same data always has the same count. So
-///    it ends alike on every node and in the simulator, however busy the machine is.
+///    it ends alike on every node and in the simulator, however busy the machine is. Only a large
+///    collection or a long script counts less if it is still decoded or compiled from an earlier
+///    run.
 /// 2. **A deadline catches what counting cannot see.** Lua reports how many instructions it ran,
 ///    but not what they cost, and one instruction may compare two strings of a megabyte. If a
 ///    script uses [Sandbox#MAX_PROCESSOR_TIME], the sandbox charges it all the steps it has left.

@@ -9,6 +9,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.KeyName;
@@ -44,8 +45,13 @@ public final class ProgramCall {
   /// The most work of a read on the event loop, beside two copies of its value.
   private static final long QUICK_WORK = 500_000;
 
+  /// What a transaction may take beyond the usual timeout, so that a large one can finish on busy
+  /// nodes.
+  private static final long MILLIS_PER_KEY = 10;
+
   private static final ProgramAnswer WRITTEN =
-      new ProgramAnswer.Replies(List.of(new Reply.Encoded(Bytes.of("+OK\r\n"))), List.of());
+      new ProgramAnswer.Replies(
+          List.of(new Reply.Encoded(Bytes.of("+OK\r\n"))), List.of(), List.of());
 
   private final Session session;
   private final List<List<Bytes>> words;
@@ -69,8 +75,8 @@ public final class ProgramCall {
     }
   }
 
-  /// Runs one command, or neighbours in a pipeline that have the same key, and sends what they
-  /// publish. If they only read a large value, only the first ones get replies.
+  /// Runs one command, or neighbours in a pipeline, and sends what they publish. If they only read
+  /// a large value, only the first ones get replies.
   public static Uni<List<Reply.Encoded>> neighbours(
       Session session, List<AllowedCommand> commands) {
     var call = new ProgramCall(session, commands, Map.of());
@@ -99,7 +105,7 @@ public final class ProgramCall {
     }
     if (keys.isEmpty()) {
       return words.isEmpty()
-          ? answered(new ProgramAnswer.Replies(List.of(), List.of()))
+          ? answered(new ProgramAnswer.Replies(List.of(), List.of(), List.of()))
           : withoutKey();
     }
     WatchedState seen = watched.get(keys.firstEntry().getKey());
@@ -115,9 +121,11 @@ public final class ProgramCall {
     var transaction =
         new ProgramTransaction(
             program(words.size()), keys.keySet(), watched, new CallerKeys(session.caller()));
+    Request request = session.request(transaction);
+    long millis = request.timeoutMillis() + MILLIS_PER_KEY * transaction.size();
     return session
         .keys()
-        .transactCommands(session.caller(), session.request(transaction), words.size())
+        .transactCommands(session.caller(), request.within(millis), words.size())
         .chain(this::ended);
   }
 
@@ -196,7 +204,10 @@ public final class ProgramCall {
 
   private Uni<Optional<ProgramAnswer.Replies>> answered(ProgramAnswer answer) {
     return switch (answer) {
-      case ProgramAnswer.Replies replies -> Uni.createFrom().item(Optional.of(replies));
+      case ProgramAnswer.Replies replies -> {
+        replies.largeValues().forEach(each -> SizeReports.report(session, each));
+        yield Uni.createFrom().item(Optional.of(replies));
+      }
       case ProgramAnswer.Failed(String error) -> throw new CommandException(error);
       case ProgramAnswer.NeedsKey(KeyName missing) -> {
         // With other keys, the transaction finds this one again, or whichever the commands need by

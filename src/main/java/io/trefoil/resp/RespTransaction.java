@@ -14,6 +14,9 @@ import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.WatchedState;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,9 +127,11 @@ public final class RespTransaction {
     int most = session.settings().limits().batchBytes();
     bytes += size;
     if (bytes > most) {
-      throw new CommandException(
-          "ERR The transaction takes more than %d bytes (trefoil.limits.batch-bytes)."
-              .formatted(most));
+      throw new ProblemException(
+          Problem.of(
+              ProblemKind.VALUE_TOO_LARGE,
+              "The transaction takes more than %d bytes (trefoil.limits.batch-bytes)."
+                  .formatted(most)));
     }
     memory.grow(size);
   }

@@ -59,6 +59,7 @@ public final class Session {
   private RespTransaction transaction;
 
   private String command = "";
+  private Bytes lastKey = Bytes.EMPTY;
   private Optional<Bytes> name;
   private int database;
   private int protocol;
@@ -137,6 +138,12 @@ public final class Session {
   /// Names the command that the access log shows with a refusal.
   public void begin(PortCommand next) {
     command = next.name();
+  }
+
+  /// The key that a command has named last. It stands for the keys of a script or an EXEC in the
+  /// log.
+  Bytes lastKey() {
+    return lastKey;
   }
 
   /// The number of the connection at this node.
@@ -246,6 +253,7 @@ public final class Session {
     SequencedMap<Key, Bytes> named = new LinkedHashMap<>(2);
     for (Bytes each : spec.keys().in(words)) {
       named.put(stored(each), each);
+      lastKey = each;
       if (named.size() > Operation.Transaction.MAX_SIZE) {
         throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
       }

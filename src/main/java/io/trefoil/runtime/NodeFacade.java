@@ -190,6 +190,11 @@ public class NodeFacade {
     return status.clusterId();
   }
 
+  /// Whether every key would keep its quorum if one more node failed, as far as this node knows.
+  public boolean survivesFailure() {
+    return status.survivesFailure();
+  }
+
   /// The operations of the whole cluster in the last five minutes.
   public Uni<StatsView> stats() {
     return call(new NodeCall.DescribeStats(), GRACE_MILLIS, StatsView.class);

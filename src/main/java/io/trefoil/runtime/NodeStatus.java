@@ -25,6 +25,7 @@ public class NodeStatus {
   private volatile String clusterId = "";
   private volatile long epoch;
   private volatile boolean bound;
+  private volatile boolean survivesFailure;
   private volatile boolean draining;
   private volatile boolean warm = true;
   private volatile long heartbeatNanos;
@@ -156,5 +157,14 @@ public class NodeStatus {
   /// Sets the id of the node's cluster.
   public void setClusterId(String text) {
     clusterId = text;
+  }
+
+  boolean survivesFailure() {
+    return survivesFailure;
+  }
+
+  /// Sets whether every key would keep its quorum if one more node failed.
+  public void setSurvivesFailure(boolean value) {
+    survivesFailure = value;
   }
 }

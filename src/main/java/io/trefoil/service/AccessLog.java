@@ -154,7 +154,7 @@ public class AccessLog {
   }
 
   /// Makes a client's text safe for the log: shortened, and without control characters.
-  static String printable(String text) {
+  public static String printable(String text) {
     return printable(text, MAX_LOGGED);
   }
 

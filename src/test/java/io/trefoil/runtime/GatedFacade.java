@@ -17,6 +17,9 @@ public final class GatedFacade extends FakeFacade {
   /// Operations on that key wait until the test ends this.
   public final CompletableFuture<Void> gate = new CompletableFuture<>();
 
+  /// Whether pipelines may form groups.
+  public volatile boolean survivesFailure;
+
   /// A node without keys.
   public GatedFacade(Vertx vertx) {
     super(vertx, null);
@@ -33,5 +36,10 @@ public final class GatedFacade extends FakeFacade {
     return ready
         .emitOn(task -> loop.runOnContext(_ -> task.run()))
         .chain(() -> super.execute(request, source));
+  }
+
+  @Override
+  public boolean survivesFailure() {
+    return survivesFailure;
   }
 }

@@ -3,6 +3,7 @@ package io.trefoil.core.ring;
 import io.trefoil.core.model.NodeId;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Vote arithmetic: a quorum is a majority of the old set and a majority of the target set, which
 /// are the same nodes unless the partition moves. Any two quorums of one epoch share a voter.
@@ -44,5 +45,19 @@ public final class Quorum {
       }
     }
     return count * 2 > voters.size();
+  }
+
+  /// Whether the live voters would still be a quorum after any one of them has failed. A sole voter
+  /// counts as enough, because its failure leaves nobody who could wait.
+  public static boolean survivesFailure(ReplicaSet voters, Predicate<NodeId> isAlive) {
+    return survivesFailure(voters.old(), isAlive) && survivesFailure(voters.target(), isAlive);
+  }
+
+  private static boolean survivesFailure(List<NodeId> voters, Predicate<NodeId> isAlive) {
+    int alive = 0;
+    for (NodeId voter : voters) {
+      alive += isAlive.test(voter) ? 1 : 0;
+    }
+    return voters.size() <= 1 || alive - 1 > voters.size() / 2;
   }
 }

@@ -88,8 +88,10 @@ final class CollectionJson {
   }
 
   /// The inverse of [#read].
-  static byte[] write(KeyType type, List<Bytes> elements) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
+  ///
+  /// @param bytes the expected size
+  static byte[] write(KeyType type, List<Bytes> elements, int bytes) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream(bytes);
     try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartArray();
       for (Iterator<Bytes> each = elements.iterator(); each.hasNext(); ) {
@@ -149,7 +151,7 @@ final class CollectionJson {
     return isAscii || Bytes.of(element.text()).equals(element) ? escapes : -1;
   }
 
-  private static boolean hasPairs(KeyType type) {
+  static boolean hasPairs(KeyType type) {
     return type == KeyType.HASH || type == KeyType.ZSET;
   }
 }

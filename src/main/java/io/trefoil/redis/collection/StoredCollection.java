@@ -14,7 +14,7 @@ public abstract sealed class StoredCollection implements Structure
   /// The work of looking at one element, or of putting it into a reply.
   public static final int ELEMENT_WORK = 30;
 
-  private final Slot slot;
+  private Slot slot;
   private final KeyType type;
   private long storedBytes = 1;
 
@@ -77,6 +77,7 @@ public abstract sealed class StoredCollection implements Structure
     if (more > less) {
       slot.requireRoom(storedBytes + more - less);
     }
+    slot.requireWorkToEncode();
     storedBytes += more - less;
     edit.run();
     slot.store(this);
@@ -104,6 +105,16 @@ public abstract sealed class StoredCollection implements Structure
 
   @Override
   public final byte[] encode() {
-    return CollectionJson.write(type, flatten());
+    return CollectionJson.write(type, flatten(), (int) storedBytes);
+  }
+
+  @Override
+  public final int elementCount() {
+    return CollectionJson.hasPairs(type) ? 2 * size() : size();
+  }
+
+  @Override
+  public final void attach(Slot next) {
+    slot = next;
   }
 }

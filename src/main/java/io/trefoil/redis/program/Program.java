@@ -55,7 +55,7 @@ public record Program(List<List<Bytes>> commands, Keyspace.Context context) {
   public static final int MAX_READ_REPLY_BYTES = 8 * 1024 * 1024;
 
   /// The answer of a program whose replies or work are above their limit.
-  public static final ProgramAnswer TOO_LARGE =
+  public static final ProgramAnswer.Failed TOO_LARGE =
       new ProgramAnswer.Failed(
           "ERR too large a reply or too much work at once; nothing was written");
 
@@ -122,9 +122,18 @@ public record Program(List<List<Bytes>> commands, Keyspace.Context context) {
   /// @param maxWork if this budget is not enough, nothing is written, and the result's work is
   ///   above it. The caller can then try again with a larger one
   public Result run(Function<KeyName, Optional<Record>> records, long nowMillis, long maxWork) {
-    var budget = new WorkBudget(maxWork);
-    var keyspace = new Keyspace(context, COMMANDS, records, nowMillis, budget);
-    var answer = new ProgramAnswer.Replies(new ArrayList<>(commands.size()), new ArrayList<>(0));
+    var keyspace = new Keyspace(context, COMMANDS, records, nowMillis, new WorkBudget(maxWork));
+    Result result = runIn(keyspace);
+    // Not after an exception, which may have left a collection half changed.
+    keyspace.close();
+    return result;
+  }
+
+  private Result runIn(Keyspace keyspace) {
+    WorkBudget budget = keyspace.budget();
+    var answer =
+        new ProgramAnswer.Replies(
+            new ArrayList<>(commands.size()), new ArrayList<>(0), new ArrayList<>(0));
     int maxBytes = writes() ? MAX_WRITE_REPLY_BYTES : MAX_READ_REPLY_BYTES;
     int bytes = 0;
     for (List<Bytes> words : commands) {
@@ -141,6 +150,7 @@ public record Program(List<List<Bytes>> commands, Keyspace.Context context) {
       }
       answer.replies().add(new Reply.Encoded(Bytes.of(encoded.get())));
     }
+    answer.largeValues().addAll(keyspace.largeValues());
     Map<KeyName, Slot.State> writes = keyspace.writes();
     return new Result(answer, writes, budget.used() + bytes);
   }

@@ -1,6 +1,7 @@
 package io.trefoil.redis.program;
 
 import io.trefoil.redis.KeyName;
+import io.trefoil.redis.LargeValue;
 import io.trefoil.redis.Publication;
 import io.trefoil.redis.Reply;
 import java.util.List;
@@ -11,7 +12,9 @@ public sealed interface ProgramAnswer {
   ///
   /// @param replies one for each command
   /// @param publications the messages of its scripts, in their order
-  record Replies(List<Reply.Encoded> replies, List<Publication> publications)
+  /// @param largeValues what the operator should learn, even if the client ignores its errors
+  record Replies(
+      List<Reply.Encoded> replies, List<Publication> publications, List<LargeValue> largeValues)
       implements ProgramAnswer {}
 
   /// The program has exceeded a limit, or used a key that it may not use.

@@ -8,6 +8,7 @@ import io.trefoil.core.model.Value;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.KeyName;
 import io.trefoil.redis.Keyspace;
+import io.trefoil.redis.LargeValue;
 import io.trefoil.redis.Publication;
 import io.trefoil.redis.Reply;
 import io.trefoil.wire.proto.RedisProto;
@@ -41,7 +42,14 @@ public final class ProgramCodec {
   public static Value encode(ProgramAnswer answer) {
     var proto = RedisProto.RedisAnswer.newBuilder();
     switch (answer) {
-      case ProgramAnswer.Replies(var replies, var publications) -> {
+      case ProgramAnswer.Replies(var replies, var publications, var largeValues) -> {
+        largeValues.forEach(
+            each ->
+                proto
+                    .addLargeValuesBuilder()
+                    .setDatabase(each.key().database())
+                    .setKey(wrap(each.key().name()))
+                    .setSize(each.bytes()));
         replies.forEach(reply -> proto.addReplies(wrap(reply.bytes())));
         publications.forEach(
             each ->
@@ -99,6 +107,12 @@ public final class ProgramCodec {
         copy(proto.getRepliesList()).stream().map(Reply.Encoded::new).toList(),
         proto.getPublicationsList().stream()
             .map(each -> new Publication(each.getCommand(), copy(each.getWords().getItemsList())))
+            .toList(),
+        proto.getLargeValuesList().stream()
+            .map(
+                each ->
+                    new LargeValue(
+                        new KeyName(each.getDatabase(), copy(each.getKey())), each.getSize()))
             .toList());
   }
 

@@ -42,7 +42,11 @@ public final class ProgramTransaction implements Operation.Transaction {
     this.keys = new TreeSet<>(named);
     keys.addAll(watched.keySet());
     this.needsValues =
-        !program.commands().stream().allMatch(words -> BLIND.contains(words.getFirst().upper()));
+        !program.commands().stream()
+            .allMatch(
+                words ->
+                    BLIND.contains(words.getFirst().upper())
+                        || words.size() == 3 && words.getFirst().is("SET"));
     this.mayWrite = program.writes();
     this.bytes = program.commands().stream().flatMap(List::stream).mapToInt(Bytes::length).sum();
   }

@@ -255,7 +255,7 @@ public final class CommandDecoder {
   private void skip(ProblemException reason) {
     if (refusal == null) {
       refusal = reason;
-      words = words.stream().limit(1).filter(name -> name.length() <= WORD_BYTES).toList();
+      words = words.stream().limit(2).takeWhile(each -> each.length() <= SMALL / 2).toList();
       word = NOTHING;
       bytes = SMALL;
       abandon();

@@ -10,13 +10,18 @@ import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.ProgramCall;
 import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
+import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.settings.RespSettings;
 import io.trefoil.service.problem.ProblemException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,13 +29,18 @@ import java.util.function.Supplier;
 /// The unanswered commands of one connection. It decides which of them run, and gives their replies
 /// in order.
 ///
-/// In program order one operation runs at a time, and neighbours on one key share it. In the order
-/// per key, one runs for each key. A command that runs alone may change the session, so nothing
-/// behind it is even read until it has ended.
+/// In program order one operation runs at a time, and neighbours on one key share it. So do
+/// neighbours on different keys, if [Grouping] says so. In the order per key, one runs for each
+/// key. A command that runs alone may change the session, so nothing behind it is even read until
+/// it has ended.
 final class CommandPipeline {
 
   /// No more commands are taken while the open ones have so much memory: some hundred small ones.
   private static final int WINDOW_BYTES = 32 << 10;
+
+  /// After a group has failed, the connection forms none for this long. The next would probably
+  /// fail too.
+  private static final long GROUP_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final class Entry {
     private final ReceivedCommand received;
@@ -47,13 +57,14 @@ final class CommandPipeline {
       this.received = received;
     }
 
-    CommandWork.OnKey onKey() {
-      return (CommandWork.OnKey) work;
+    AllowedCommand command() {
+      return ((CommandWork.OnKey) work).command();
     }
   }
 
   private final Session session;
   private final PortCommands table;
+  private final Grouping grouping;
   private final Executor loop;
   private final boolean isPerKey;
   private final Deque<Entry> open = new ArrayDeque<>(2);
@@ -69,9 +80,11 @@ final class CommandPipeline {
   private int bytes;
   private int uncountedBytes;
   private long replyBytes;
+  private long groupsFromNanos = System.nanoTime();
 
   /// @param loop runs a step on the connection's thread, and then lets the connection go on
-  CommandPipeline(Session session, PortCommands table, Executor loop) {
+  CommandPipeline(Session session, PortCommands table, Grouping grouping, Executor loop) {
+    this.grouping = grouping;
     this.session = session;
     this.table = table;
     this.loop = loop;
@@ -116,7 +129,7 @@ final class CommandPipeline {
         failure -> {
           RespTransaction.refused(
               session, received.words().stream().findFirst().orElse(Bytes.EMPTY));
-          end(entry, ErrorReplies.of(failure));
+          fail(entry, failure);
         });
   }
 
@@ -144,7 +157,7 @@ final class CommandPipeline {
     Entry first = open.peekFirst();
     if (first != null && first.work instanceof CommandWork.Alone(var run) && !isAloneRunning) {
       isAloneRunning = true;
-      await(run, reply -> end(first, reply), failure -> end(first, ErrorReplies.of(failure)));
+      await(run, reply -> end(first, reply), failure -> fail(first, failure));
       return;
     }
     for (Entry entry : open) {
@@ -155,9 +168,27 @@ final class CommandPipeline {
       if (entry.reply == null
           && entry.work instanceof CommandWork.OnKey(var command)
           && !running.contains(command.key())) {
-        run(command.key(), sharing(command.key()));
+        run(command.key(), group().orElseGet(() -> sharing(command.key())));
       }
     }
+  }
+
+  /// The next commands, if they should run as one transaction.
+  private Optional<List<Entry>> group() {
+    if (isPerKey
+        || open.size() == 1
+        || !grouping.isAllowed()
+        || System.nanoTime() - groupsFromNanos < 0) {
+      return Optional.empty();
+    }
+    List<Entry> waiting =
+        open.stream()
+            .filter(entry -> entry.reply == null)
+            .takeWhile(entry -> entry.isShared)
+            .limit(Math.min(Grouping.MAX_COMMANDS, session.keys().burst()))
+            .toList();
+    int size = Grouping.sizeOf(waiting.stream().map(Entry::command).toList());
+    return size == 0 ? Optional.empty() : Optional.of(waiting.subList(0, size));
   }
 
   /// The commands for the next operation on a key.
@@ -183,8 +214,9 @@ final class CommandPipeline {
 
   private void run(Key key, List<Entry> group) {
     List<AllowedCommand> commands = new ArrayList<>(group.size());
-    group.forEach(entry -> commands.add(entry.onKey().command()));
+    group.forEach(entry -> commands.add(entry.command()));
     running.add(key);
+    grouping.count(1);
     await(
         () ->
             refusal != null
@@ -192,13 +224,19 @@ final class CommandPipeline {
                 : session.authenticated(() -> ProgramCall.neighbours(session, commands)),
         replies -> {
           running.remove(key);
+          grouping.count(-1);
           for (int i = 0; i < replies.size(); i++) {
             end(group.get(i), replies.get(i));
           }
         },
         failure -> {
           running.remove(key);
-          failed(group, failure);
+          grouping.count(-1);
+          if (commands.stream().allMatch(each -> each.key().equals(key))) {
+            failed(group, failure);
+          } else {
+            groupFailed(group, failure);
+          }
         });
   }
 
@@ -208,10 +246,37 @@ final class CommandPipeline {
         failure instanceof ProblemException known && known.problem().kind().isTemporary();
     if (group.size() > 1 && ErrorReplies.didNothing(failure) && !isTemporary) {
       group.forEach(entry -> entry.isShared = false);
+    } else if (group.size() == 1) {
+      fail(group.getFirst(), failure);
     } else {
       Reply error = ErrorReplies.of(failure);
       group.forEach(entry -> end(entry, error));
     }
+  }
+
+  /// Any of the keys may be the cause, so each command runs by itself. If the outcome is unknown,
+  /// only reads do, and only those that cannot see a later write of the group.
+  private void groupFailed(List<Entry> group, Throwable failure) {
+    groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
+    if (ErrorReplies.didNothing(failure)) {
+      group.forEach(entry -> entry.isShared = false);
+      return;
+    }
+    Reply error = ErrorReplies.of(failure);
+    Set<Key> written = new HashSet<>();
+    for (Entry entry : group.reversed()) {
+      if (entry.command().spec().writes()) {
+        written.add(entry.command().key());
+      }
+      if (written.contains(entry.command().key())) {
+        end(entry, error);
+      }
+    }
+  }
+
+  private void fail(Entry entry, Throwable failure) {
+    SizeReports.failed(session, entry.received.words(), failure);
+    end(entry, ErrorReplies.of(failure));
   }
 
   private void end(Entry entry, Reply reply) {

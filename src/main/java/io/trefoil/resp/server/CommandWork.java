@@ -4,6 +4,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.redis.Reply;
 import io.trefoil.resp.AllowedCommand;
 import io.trefoil.resp.CommandPlan;
+import io.trefoil.resp.ManyKeys;
 import io.trefoil.resp.ProgramCall;
 import io.trefoil.resp.Session;
 import java.util.List;
@@ -21,6 +22,8 @@ sealed interface CommandWork {
   static CommandWork of(Session session, CommandPlan plan) {
     return switch (plan) {
       case CommandPlan.Answered(Reply reply) -> new Alone(() -> Uni.createFrom().item(reply));
+      case CommandPlan.Run(var words) when ManyKeys.accepts(words) ->
+          new Alone(() -> ManyKeys.run(session, words));
       case CommandPlan.Run(var words) -> {
         AllowedCommand command = session.allow(words);
         yield command.keys().size() == 1

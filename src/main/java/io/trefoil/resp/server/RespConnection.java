@@ -108,12 +108,17 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private boolean isFlushDue;
   private boolean isYielding;
 
-  RespConnection(Channel channel, ContextInternal context, Session session, PortCommands table) {
+  RespConnection(
+      Channel channel,
+      ContextInternal context,
+      Session session,
+      PortCommands table,
+      Grouping grouping) {
     this.channel = channel;
     this.context = context;
     this.session = session;
     this.inbox = new CommandInbox(session);
-    this.pipeline = new CommandPipeline(session, table, this::step);
+    this.pipeline = new CommandPipeline(session, table, grouping, this::step);
     this.outbox = new ReplyOutbox(channel);
     session.onMessage(delivery -> later(() -> deliver(delivery)));
   }

@@ -22,6 +22,7 @@ import io.trefoil.redis.CommandException;
 import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SessionServices;
+import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.resp.pubsub.PubSubCommands;
 import io.trefoil.runtime.NodeFacade;
@@ -69,6 +70,7 @@ public class RespPort {
   private final SessionServices services;
   private final NodeFacade node;
   private final PortCommands table;
+  private final Grouping grouping;
   private final ClientConnections gauge;
   private final VertxHttpConfig http;
   private final List<NetServer> servers = new CopyOnWriteArrayList<>();
@@ -88,6 +90,8 @@ public class RespPort {
     this.services = services;
     this.node = node;
     this.table = table;
+    this.grouping = new Grouping(node::survivesFailure);
+    List.of(SizeReports.values()).forEach(SizeReports::counter);
     this.gauge = gauge;
     this.http = http;
   }
@@ -210,7 +214,7 @@ public class RespPort {
         .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     var session =
         new Session(services, ids.incrementAndGet(), socket.remoteAddress(), channel.eventLoop());
-    var connection = new RespConnection(channel, context.duplicate(), session, table);
+    var connection = new RespConnection(channel, context.duplicate(), session, table, grouping);
     channel.pipeline().addBefore(last.name(), "resp", connection);
     connections.add(connection);
     gauge.add(1);

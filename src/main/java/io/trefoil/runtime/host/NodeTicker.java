@@ -1,9 +1,12 @@
 package io.trefoil.runtime.host;
 
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Node;
+import io.trefoil.core.ring.Quorum;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.report.ClusterReports;
@@ -14,7 +17,9 @@ import io.trefoil.runtime.view.Readiness;
 import io.trefoil.runtime.view.Stability;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
 
@@ -54,6 +59,7 @@ final class NodeTicker {
   private final ClusterReports reports;
   private long timer = -1;
   private long ticks;
+  private List<Long> judgedVersions = List.of();
   private long surveyDueNanos = System.nanoTime();
   private Optional<SeedResolver.Resolved> seeds = Optional.empty();
   private Stability stability = Stability.UNKNOWN;
@@ -108,6 +114,7 @@ final class NodeTicker {
     }
     disk.measure();
     damage.tick();
+    node.map().ifPresent(this::judgeQuorums);
     if (System.nanoTime() - surveyDueNanos >= 0) {
       survey();
     } else if (node.isReady() && status.readiness().isStarting()) {
@@ -172,6 +179,17 @@ final class NodeTicker {
       loggedReason = readiness.reason();
       loggedAt = ticks;
       loggedReady = readiness.ready();
+    }
+  }
+
+  /// This looks at every partition, so it runs only when the map or the membership has changed.
+  private void judgeQuorums(ClusterMap map) {
+    List<Long> versions = List.of(map.epoch(), node.membership().changes());
+    if (!versions.equals(judgedVersions)) {
+      judgedVersions = versions;
+      Predicate<NodeId> isAlive = node.membership()::isReachable;
+      status.setSurvivesFailure(
+          map.replicaSets().stream().allMatch(set -> Quorum.survivesFailure(set, isAlive)));
     }
   }
 }

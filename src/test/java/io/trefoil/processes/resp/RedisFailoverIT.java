@@ -58,6 +58,24 @@ class RedisFailoverIT {
   }
 
   @Test
+  void aPipelineKeepsItsOrderAcrossKeys() throws IOException, InterruptedException {
+    try (var checker = new ProgramOrderChecker(cluster, 1, 2)) {
+      checker.awaitProgress();
+      cluster.nodes().signal(3, "STOP");
+      checker.awaitProgress();
+      cluster.nodes().signal(3, "CONT");
+      checker.awaitProgress();
+      cluster.nodes().kill(1);
+      restart(1);
+      checker.awaitProgress();
+      cluster.nodes().kill(3);
+      checker.awaitProgress();
+      restart(3);
+      checker.assertOrder();
+    }
+  }
+
+  @Test
   void jedisAndLettuceFollowTheSentinelsThroughAKill() throws IOException {
     try (var jedis = retry(RedisFailoverIT::jedis);
         var client = lettuce()) {

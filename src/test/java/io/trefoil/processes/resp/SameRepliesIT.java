@@ -10,8 +10,10 @@ import io.trefoil.redis.compare.WireReply;
 import io.trefoil.simulation.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -66,12 +68,24 @@ class SameRepliesIT {
   }
 
   private static void compare(int protocol, long seed) throws IOException {
+    var depths = new Random(seed);
 
     try (var node = connect(protocol, protocol);
         var comparison =
-            new ReplyComparison(valkey, protocol, commands -> withoutStall(node.run(commands)))) {
-      comparison.run(new RandomCommands(2 * seed + protocol, true), 2_000);
+            new ReplyComparison(
+                valkey, protocol, commands -> withoutStall(inPipelines(node, commands, depths)))) {
+      comparison.run(new RandomCommands(2 * seed + protocol, true), 3_000);
     }
+  }
+
+  private static List<WireReply> inPipelines(
+      WireConnection node, List<List<String>> commands, Random depths) throws IOException {
+    List<WireReply> replies = new ArrayList<>();
+    while (replies.size() < commands.size()) {
+      int from = replies.size();
+      replies.addAll(node.run(commands.subList(from, 1 + depths.nextInt(from, commands.size()))));
+    }
+    return replies;
   }
 
   /// Lets [RespCluster#fromEmpty] begin again.

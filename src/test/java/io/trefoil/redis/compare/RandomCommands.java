@@ -77,10 +77,20 @@ public final class RandomCommands {
     List<List<String>> round = new ArrayList<>();
     while (round.size() < ROUND) {
       round.addAll(oneIn(12) ? transaction(section) : step(section));
+      round.addAll(neighbours());
     }
     KEYS.forEach(key -> round.addAll(expand(WHOLE_STATE.replace(" K", " " + key))));
-    round.addAll(expand("DEL K L M"));
+    round.addAll(expand("DEL K L M N0 N1 N2 N3"));
     return round;
+  }
+
+  /// Writes of further keys, so that the port forms groups.
+  private List<List<String>> neighbours() {
+    List<List<String>> commands = new ArrayList<>();
+    for (int i = isForPort && oneIn(3) ? random.nextInt(6) : 0; i > 0; i--) {
+      commands.add(List.of("INCR", "N" + random.nextInt(4)));
+    }
+    return commands;
   }
 
   private List<List<String>> transaction(List<String> section) {

@@ -37,7 +37,7 @@ public final class MemoryKeys {
   /// The replies in RESP, with spaces for line ends; or the error of a program that has failed.
   public static String text(ProgramAnswer answer) {
     return switch (answer) {
-      case ProgramAnswer.Replies(var replies, _) ->
+      case ProgramAnswer.Replies(var replies, _, _) ->
           replies.stream()
               .map(reply -> reply.bytes().toString())
               .collect(Collectors.joining())

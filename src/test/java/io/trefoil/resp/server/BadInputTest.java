@@ -241,7 +241,11 @@ class BadInputTest extends TestPort {
         .pipeline()
         .addLast(
             new RespConnection(
-                channel, vertx.createEventLoopContext(), session, new PortCommands()));
+                channel,
+                vertx.createEventLoopContext(),
+                session,
+                new PortCommands(),
+                new Grouping(() -> false)));
     return channel;
   }
 

@@ -1,0 +1,96 @@
+package io.trefoil.resp;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Metrics;
+import io.trefoil.redis.Bytes;
+import io.trefoil.redis.KeyName;
+import io.trefoil.redis.LargeValue;
+import io.trefoil.redis.program.Program;
+import io.trefoil.runtime.observe.LogLimit;
+import io.trefoil.service.AccessLog;
+import io.trefoil.service.problem.ProblemKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.jboss.logging.Logger;
+
+/// Tells the operator when a Redis client meets a limit of size, because many libraries swallow the
+/// error. Each event counts in the metric `trefoil.resp.size.limits`, and a few a minute are
+/// logged.
+public enum SizeReports {
+  REFUSED,
+  NEARLY_FULL;
+
+  private static final Logger LOG = Logger.getLogger(SizeReports.class);
+
+  @SuppressWarnings(
+      "ImmutableEnumChecker") // The log belongs to the process, and so does its limit.
+  private final LogLimit lines = new LogLimit(Duration.ofSeconds(10), 3);
+
+  /// Its counter. It must exist before the first event, or an alert could not see it rise.
+  public Counter counter() {
+    return Counter.builder("trefoil.resp.size.limits")
+        .description(
+            "Redis commands that were refused for a size, or have nearly filled a collection")
+        .tag("event", name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .register(Metrics.globalRegistry);
+  }
+
+  /// Reports the failure of a command, if a size has caused it.
+  ///
+  /// @param words of a command that was too large to be read, only the first ones
+  public static void failed(Session session, List<Bytes> words, Throwable failure) {
+    boolean isOfSize =
+        ErrorReplies.is(failure, ProblemKind.VALUE_TOO_LARGE)
+            || ErrorReplies.is(failure, ProblemKind.BAD_KEY)
+            || Program.TOO_LARGE.error().equals(failure.getMessage());
+    if (isOfSize && !session.isUnauthenticated()) {
+      boolean namesKey =
+          words.size() > 1
+              && Program.COMMANDS
+                  .find(words.getFirst())
+                  .filter(spec -> spec.keys().first() == 1)
+                  .isPresent();
+      REFUSED.report(
+          session,
+          new KeyName(session.database(), namesKey ? words.get(1) : session.lastKey()),
+          "A command was refused. " + failure.getMessage());
+    }
+  }
+
+  static void report(Session session, LargeValue value) {
+    int limit = session.settings().limits().valueBytes();
+    if (value.bytes() > limit) {
+      REFUSED.report(
+          session,
+          value.key(),
+          "A command was refused. The value would have %d bytes, and the limit is %d."
+              .formatted(value.bytes(), limit));
+    } else {
+      NEARLY_FULL.report(
+          session,
+          value.key(),
+          "The collection has "
+              + value.bytes()
+              + " bytes. Writes will be refused at "
+              + limit
+              + ".");
+    }
+  }
+
+  private void report(Session session, KeyName key, String what) {
+    counter().increment();
+    lines
+        .next()
+        .ifPresent(
+            leftOut ->
+                LOG.warnf(
+                    "Size limit: client %s at %s, key %s of database %d. %s (%d more since the last such line)",
+                    AccessLog.printable(session.client()),
+                    session.address(),
+                    AccessLog.printable(ErrorReplies.quoted(key.name())),
+                    key.database(),
+                    what,
+                    leftOut));
+  }
+}

@@ -1,0 +1,67 @@
+package io.trefoil.resp.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.resp.RawResp;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Commands of a pipeline on different keys that run as one transaction.
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class GroupingTest extends TestPort {
+  private static final String FOUR = "INCR a; INCR b; INCR c; INCR d";
+  private static final String ONE_BY_ONE = "Call a, Call b, Call c, Call d";
+
+  @BeforeEach
+  void allowGroups() {
+    node.survivesFailure = true;
+  }
+
+  @Test
+  void aGroupKeepsItsOrderAndItsErrorsApart() throws IOException {
+    start()
+        .expect(
+            "SET a x; INCR b; INCR a; HSET h f 1; EXPIRE b 9; TTL b; DEL a; GET a",
+            "+OK; :1; -ERR value is not *; :1; :1; :9; :1; nil");
+    assertEquals("ProgramTransaction a", operations());
+  }
+
+  @Test
+  void aFewWritesDoNotLockTheKeysOfReads() throws IOException {
+    start().expect("GET a; GET b; GET c; GET d; SET e 1; GET f", "nil; nil; nil; nil; +OK; nil");
+    assertEquals("ProgramTransaction a, Put e, Get f", operations());
+  }
+
+  @Test
+  void noGroupIsFormedWhileAFailureWouldCostAQuorum() throws IOException {
+    node.survivesFailure = false;
+    start().expect(FOUR, ":1; :1; :1; :1");
+    assertEquals(ONE_BY_ONE, operations());
+  }
+
+  @Test
+  void afterAGroupThatDidNothingOnlyTheGuiltyCommandFails() throws IOException {
+    List.of(NOT_DONE, NOT_DONE).forEach(node::next);
+    start().expect(FOUR, "-TRYAGAIN *; :1; :1; :1");
+    assertEquals("ProgramTransaction a, " + ONE_BY_ONE, operations());
+  }
+
+  @Test
+  void afterAnUnknownOutcomeOnlyReadsRunAgain() throws IOException {
+    node.next(UNKNOWN);
+    start().expect("GET a; GET z; " + FOUR, "-UNKNOWN *; nil" + "; -UNKNOWN *".repeat(4));
+    assertEquals("ProgramTransaction a, Get z", operations());
+  }
+
+  @Test
+  void theLimitOnRepliesIsNotShared() throws IOException {
+    RawResp client = start();
+    client.expect("SET x " + LARGE, "+OK");
+    client.send(RawResp.encode("GET x; " + FOUR + "; GET x"));
+    assertTrue(List.of(LARGE, ":1", ":1", ":1", ":1", LARGE).equals(client.read(6)));
+  }
+}
