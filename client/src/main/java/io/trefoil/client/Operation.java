@@ -10,6 +10,7 @@ import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -171,7 +172,7 @@ public final class Operation<T> {
    */
   public Operation<T> with(WriteOptions newOptions) {
     boolean isAddition = request.parameter().filter(each -> each.name().equals("add")).isPresent();
-    if (WriteOptions.BOUNDS.stream().anyMatch(newOptions.fields::containsKey) && !isAddition) {
+    if (!isAddition && !Collections.disjoint(newOptions.fields.keySet(), WriteOptions.BOUNDS)) {
       throw new IllegalArgumentException("only an addition takes the options min and max");
     }
     return new Operation<>(request, result, newOptions);
@@ -236,7 +237,9 @@ public final class Operation<T> {
   }
 
   private List<String> bounds() {
-    return WriteOptions.BOUNDS.stream().filter(options.fields::containsKey).toList();
+    return options.fields.isEmpty()
+        ? List.of()
+        : WriteOptions.BOUNDS.stream().filter(options.fields::containsKey).toList();
   }
 
   boolean isDelete() {

@@ -113,12 +113,16 @@ final class Discovery {
                     || node.isSuspect() && !advertised.contains(node.endpoint)));
     Set<String> known = new HashSet<>();
     Map<String, URI> unknown = new HashMap<>(routes.addresses());
+    Map<URI, Set<URI>> resolved = new HashMap<>();
     for (Node node : nodes.all) {
-      Set<URI> own = Endpoint.resolved(node.endpoint);
+      Set<URI> own = resolved.computeIfAbsent(node.endpoint, Endpoint::resolved);
       known.add(node.isSuspect() ? "" : node.name);
       if (unknown
           .values()
-          .removeIf(address -> !Collections.disjoint(own, Endpoint.resolved(address)))) {
+          .removeIf(
+              address ->
+                  !Collections.disjoint(
+                      own, resolved.computeIfAbsent(address, Endpoint::resolved)))) {
         directScheme = node.endpoint.getScheme();
       }
     }

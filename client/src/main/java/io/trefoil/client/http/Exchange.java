@@ -31,6 +31,8 @@ final class Exchange {
    */
   private static final long FRESH_NANOS = Duration.ofMillis(20).toNanos();
 
+  private static final int PART_BYTES = 16 << 10;
+
   /** Receives the lines of a stream. */
   interface Lines {
     void put(String line) throws InterruptedException;
@@ -176,7 +178,8 @@ final class Exchange {
           lines.put(line);
         }
       }
-      byte[] part = new byte[2 << 10];
+      long length = response.getEntity() == null ? 0 : response.getEntity().getContentLength();
+      byte[] part = new byte[length >= 0 && length < PART_BYTES ? (int) length + 1 : PART_BYTES];
       for (int count = in.read(part); count >= 0; count = in.read(part)) {
         body.write(part, 0, count);
         if (System.nanoTime() - deadline > 0) {

@@ -264,7 +264,7 @@ final class Failover {
     if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
       return false;
     }
-    if (!open.stream().allMatch(this::isStuck)) {
+    if (!open.isEmpty() && !open.stream().allMatch(this::isStuck)) {
       return true;
     }
     if (round.isEmpty()) {
@@ -294,10 +294,12 @@ final class Failover {
    */
   private Optional<Node> nextNode() {
     boolean canWait = left() > policy.timeout().toNanos() / 2;
-    return round.stream()
-        .filter(node -> !canWait || !node.isPaused(jitter))
-        .filter(node -> node == round.getFirst() || !node.isSuspect())
-        .findFirst();
+    for (Node node : round) {
+      if (!(canWait && node.isPaused(jitter)) && (node == round.getFirst() || !node.isSuspect())) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
   }
 
   /** An attempt may have found further addresses of its host name. They join the current round. */

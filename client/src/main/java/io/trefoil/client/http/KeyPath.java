@@ -5,8 +5,8 @@ import java.util.HexFormat;
 
 /**
  * Writes keys and other texts into URLs. All bytes except the unreserved characters of RFC 3986 are
- * percent-encoded; in a path, slashes are left, too. Clients and proxies remove the path segments
- * "", "." and "..", so a key with one of these is written as a query parameter.
+ * percent-encoded; in a path, slashes and colons are left, too. Clients and proxies remove the path
+ * segments "", "." and "..", so a key with one of these is written as a query parameter.
  */
 public final class KeyPath {
 
@@ -21,7 +21,7 @@ public final class KeyPath {
    * @param resource the path before the key, such as {@code /v1/kv}
    */
   public static String of(String resource, String key) {
-    return fitsPath(key) ? resource + "/" + encode(key, "/") : resource + "?key=" + parameter(key);
+    return fitsPath(key) ? resource + "/" + encode(key, "/:") : resource + "?key=" + parameter(key);
   }
 
   /**
@@ -44,10 +44,11 @@ public final class KeyPath {
    *     a question mark
    */
   public static byte[] utf8(String text) {
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
       throw new IllegalArgumentException("a text has half of a surrogate pair, so it has no UTF-8");
     }
-    return text.getBytes(StandardCharsets.UTF_8);
+    return bytes;
   }
 
   private static boolean fitsPath(String key) {

@@ -67,7 +67,7 @@ final class Node {
   /** Limits the requests that are open at this node, each of which needs a connection. */
   final Lane lane;
 
-  /** The name of the member that answered here last; empty text before the first answer. */
+  /** The name of the member that answered the last probe; empty text before the first answer. */
   volatile String name = "";
 
   /**

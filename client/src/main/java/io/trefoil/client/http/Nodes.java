@@ -248,13 +248,14 @@ final class Nodes {
   /** Sends a short request for the client's own needs, on this thread. */
   HttpReply inquire(Node node, HttpCall call) throws IOException, InterruptedException {
     lookUpIfDue(node);
-    return noted(node, new Exchange(this, node, call).finish(PROBE_MILLIS, null));
+    HttpReply reply = new Exchange(this, node, call).finish(PROBE_MILLIS, null);
+    node.name = reply.header(Answer.COORDINATOR);
+    return noted(reply);
   }
 
   private Answer ask(Node node, HttpCall call, Exchange exchange, Exchange.@Nullable Lines lines) {
     try {
-      Answer answer =
-          ProblemReader.answer(node.endpoint, call, noted(node, exchange.finish(0, lines)));
+      Answer answer = ProblemReader.answer(node.endpoint, call, noted(exchange.finish(0, lines)));
       return node.isLearned() ? ProblemReader.ofLearned(call, answer) : answer;
     } catch (IOException e) {
       return new Answer.Failed(ProblemReader.of(node.endpoint, call, e));
@@ -265,9 +266,9 @@ final class Nodes {
     }
   }
 
-  private HttpReply noted(Node node, HttpReply reply) {
-    if (isRouting && !reply.header("Trefoil-Epoch").isEmpty()) {
-      node.name = reply.header(Answer.COORDINATOR);
+  /** Only the answer of a node starts the discovery, and keeps it going. */
+  private HttpReply noted(HttpReply reply) {
+    if (isRouting && reply.head().containsHeader("Trefoil-Epoch")) {
       discovery.refreshIfDue();
     }
     return reply;

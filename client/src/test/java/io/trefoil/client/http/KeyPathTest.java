@@ -22,7 +22,7 @@ class KeyPathTest {
     "50%,     /v1/kv/50%25",
     "a;v=1,   /v1/kv/a%3Bv%3D1",
     "a?b#c,   /v1/kv/a%3Fb%23c",
-    "a:b,     /v1/kv/a%3Ab",
+    "a:b,     /v1/kv/a:b",
     "ключ,    /v1/kv/%D0%BA%D0%BB%D1%8E%D1%87",
     "😀,      /v1/kv/%F0%9F%98%80",
     "a..b,    /v1/kv/a..b",
