@@ -15,8 +15,11 @@ public final class Slot {
   /// @param wasWritten whether any command wrote, be it the same value
   public record State(Optional<Value> value, long expiresAtMillis, boolean wasWritten) {}
 
-  private static final long DECODING_WORK_PER_BYTE = 10;
-  private static final long ENCODING_WORK_PER_BYTE = 3;
+  /// To decode or to encode a collection.
+  private static final long WORK_PER_BYTE = 10;
+
+  /// To find and copy the entries that need not be encoded again.
+  private static final long COPY_WORK_PER_BYTE = 2;
 
   private final Keyspace keys;
 
@@ -99,7 +102,7 @@ public final class Slot {
           StructureCache.take(type, bytes)
               .orElseGet(
                   () -> {
-                    charge(DECODING_WORK_PER_BYTE * bytes.length);
+                    charge(WORK_PER_BYTE * bytes.length);
                     return decoder.apply(bytes);
                   });
       found.attach(this);
@@ -119,7 +122,12 @@ public final class Slot {
   }
 
   private long encodingWork() {
-    return ENCODING_WORK_PER_BYTE * encoded.map(value -> value.bytes().length).orElse(0);
+    return COPY_WORK_PER_BYTE * encoded.map(value -> value.bytes().length).orElse(0);
+  }
+
+  /// Counts the work for bytes of a collection that were encoded anew.
+  public void countEncoded(int bytes) {
+    keys.budget().add(WORK_PER_BYTE * bytes);
   }
 
   long largeBytes() {

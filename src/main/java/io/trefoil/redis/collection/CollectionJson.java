@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 
 /// The stored form of all collections: a JSON array of elements, or of pairs of them. An element is
@@ -87,28 +86,72 @@ final class CollectionJson {
             + ". Replace it, or delete the key");
   }
 
-  /// The inverse of [#read].
+  /// The result of [#write].
+  ///
+  /// @param offsets where each element or pair begins in `json`, with the bracket or comma before
+  ///   it; and last, where the closing bracket is
+  /// @param newBytes how much was not copied from the earlier result
+  record Encoding(List<Bytes> elements, byte[] json, int[] offsets, int newBytes) {
+    static final Encoding NONE = new Encoding(List.of(), new byte[0], new int[1], 0);
+
+    /// Whether its entry `own` consists of the very same objects as entry `index` of some elements.
+    @SuppressWarnings("ReferenceEquality") // Comparing contents would cost as much as writing them.
+    private boolean has(int own, List<Bytes> others, int index, int width) {
+      return own * width < elements.size()
+          && elements.get(own * width) == others.get(index * width)
+          && elements.get(own * width + width - 1) == others.get(index * width + width - 1);
+    }
+  }
+
+  /// The inverse of [#read]. Most commands change one entry, so the runs of entries that an earlier
+  /// result has too are copied from there.
   ///
   /// @param bytes the expected size
-  static byte[] write(KeyType type, List<Bytes> elements, int bytes) {
+  static Encoding write(KeyType type, List<Bytes> elements, int bytes, Encoding earlier) {
+    int width = hasPairs(type) ? 2 : 1;
+    int entries = elements.size() / width;
+    int[] offsets = new int[entries + 1];
+    int copied = 0;
     ByteArrayOutputStream out = new ByteArrayOutputStream(bytes);
-    try (JsonGenerator json = JSON.createGenerator(out)) {
-      json.writeStartArray();
-      for (Iterator<Bytes> each = elements.iterator(); each.hasNext(); ) {
-        if (hasPairs(type)) {
-          json.writeStartArray();
-          writeElement(json, each.next());
-          writeElement(json, each.next());
-          json.writeEndArray();
+    try (JsonGenerator json = JSON.createGenerator(out).setRootValueSeparator(null)) {
+      int old = 0;
+      for (int next = 0; next < entries; ) {
+        boolean isOneRemoved =
+            !earlier.has(old, elements, next, width) && earlier.has(old + 1, elements, next, width);
+        old += isOneRemoved ? 1 : 0;
+        int from = earlier.offsets[old];
+        int at = out.size();
+        while (next < entries && earlier.has(old, elements, next, width)) {
+          offsets[next++] = at + earlier.offsets[old++] - from;
+        }
+        out.write(at == 0 ? '[' : ',');
+        int run = earlier.offsets[old] - from;
+        if (run > 0) {
+          out.write(earlier.json, from + 1, run - 1);
+          copied += run;
         } else {
-          writeElement(json, each.next());
+          writeEntry(json, elements.subList(next * width, next * width + width));
+          offsets[next++] = at;
         }
       }
-      json.writeEndArray();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return out.toByteArray();
+    offsets[entries] = out.size();
+    out.write(']');
+    return new Encoding(new ArrayList<>(elements), out.toByteArray(), offsets, out.size() - copied);
+  }
+
+  private static void writeEntry(JsonGenerator json, List<Bytes> entry) throws IOException {
+    if (entry.size() == 1) {
+      writeElement(json, entry.getFirst());
+    } else {
+      json.writeStartArray();
+      writeElement(json, entry.getFirst());
+      writeElement(json, entry.getLast());
+      json.writeEndArray();
+    }
+    json.flush();
   }
 
   private static void writeElement(JsonGenerator json, Bytes element) throws IOException {

@@ -17,6 +17,7 @@ public abstract sealed class StoredCollection implements Structure
   private Slot slot;
   private final KeyType type;
   private long storedBytes = 1;
+  private CollectionJson.Encoding last = CollectionJson.Encoding.NONE;
 
   StoredCollection(Slot slot, KeyType type) {
     this.slot = slot;
@@ -105,7 +106,9 @@ public abstract sealed class StoredCollection implements Structure
 
   @Override
   public final byte[] encode() {
-    return CollectionJson.write(type, flatten(), (int) storedBytes);
+    last = CollectionJson.write(type, flatten(), (int) storedBytes, last);
+    slot.countEncoded(last.newBytes());
+    return last.json();
   }
 
   @Override

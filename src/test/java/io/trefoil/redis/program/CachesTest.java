@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.redis.Bytes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Large collections stay decoded, and long scripts stay compiled. That must change only the work.
 class CachesTest {
@@ -49,6 +53,30 @@ class CachesTest {
 
     assertTrue(run("EVAL", script, "0", "b").work() < first / 5);
     assertEquals("*1 $1 c", text("EVAL", script, "0", "c"));
+  }
+
+  /// One program with all commands encodes its collection only once.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "HSET K %s %s;HDEL K %s %s",
+        "ZADD K %s %s;ZPOPMIN K;ZPOPMAX K 2",
+        "LPUSH K %s;RPUSH K \"%s \1;LPOP K;LSET K %s x;RPOP K 2"
+      })
+  void copiedEntriesGiveTheSameBytesAsEncodedOnes(String templates) {
+    var random = new Random(1);
+    String[] each = templates.split(";");
+    List<List<Bytes>> all = new ArrayList<>();
+    Program.Result last = null;
+    for (int i = 0; i <= 3_000; i++) {
+      String command =
+          each[i < 2_000 || i == 3_000 ? 0 : random.nextInt(each.length)].formatted(
+              random.nextInt(1_500), random.nextInt(1_500));
+      all.add(Stream.of(command.split(" ")).map(Bytes::of).toList());
+      last = keys.run(Program.of(List.of(all.getLast())), 1);
+    }
+
+    assertEquals(new MemoryKeys().run(Program.of(all), 1).writes(), last.writes());
   }
 
   private void fill(String key) {

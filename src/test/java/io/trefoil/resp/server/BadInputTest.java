@@ -65,6 +65,8 @@ class BadInputTest extends TestPort {
     RawResp client = start("resp.timeout=50s");
     client.expect(
         "SADD big " + "x".repeat(MIB / 2) + "; SADD small " + "x".repeat(4_000), ":1; :1");
+    // The decoded set goes to the copy, so the original must be decoded again.
+    client.expect("COPY big copy; SADD copy y", ":1; :1");
     var gate = new CompletableFuture<Void>();
     services
         .computations()
