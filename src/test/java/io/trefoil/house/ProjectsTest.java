@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /// documents.
 class ProjectsTest {
   private static final String EXAMPLE = "examples/shop/";
+  private static final String CACHES = "examples/caches/pom.xml";
 
   @Test
   void theJavaOfTheReadmeIsFromTheExample() throws IOException {
@@ -42,6 +43,7 @@ class ProjectsTest {
       assertEquals(version, find(file, first), file);
     }
     assertEquals(version, find(EXAMPLE + "pom.xml", "<trefoil.version>(.*?)<"));
+    assertEquals(version, find(CACHES, "<trefoil.version>(.*?)<"));
   }
 
   @Test
@@ -49,6 +51,7 @@ class ProjectsTest {
     String quarkus = "<quarkus.platform.version>(.*?)<";
     assertEquals(find("pom.xml", quarkus), find("libraries/pom.xml", quarkus));
     assertEquals(find("pom.xml", quarkus), find(EXAMPLE + "pom.xml", quarkus));
+    assertEquals(find("pom.xml", quarkus), find(CACHES, quarkus));
   }
 
   /// The lines without comments and indentation.

@@ -142,10 +142,6 @@ final class Node {
             .allMatch(i -> credentials.get(2 * i).toLowerCase(Locale.ROOT).startsWith("trefoil-"));
   }
 
-  boolean isLookupDue() {
-    return isConfigured() && System.nanoTime() - nextLookupAt >= 0;
-  }
-
   boolean isLearned() {
     return !cluster.isEmpty();
   }

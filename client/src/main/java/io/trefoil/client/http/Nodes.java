@@ -206,14 +206,17 @@ final class Nodes {
     int millis = (int) TimeUnit.NANOSECONDS.toMillis(quickNanos);
     if (millis > 0
         && call.body().length <= SMALL_BODY_BYTES
-        && !node.isLookupDue()
         && !lacksQuorum(call)
         && node.lane.tryEnter()) {
       if (attempt.begin() && attempt.exchange.tryQuickly(millis)) {
         node.lane.leave();
         finish.run();
       } else {
-        node.lane.continueWith(finish);
+        node.lane.continueWith(
+            () -> {
+              lookUpIfDue(node);
+              finish.run();
+            });
       }
       return;
     }
@@ -279,7 +282,7 @@ final class Nodes {
    * long as the name has it.
    */
   private void lookUpIfDue(Node node) {
-    if (!node.isLookupDue()) {
+    if (!node.isConfigured() || System.nanoTime() - node.nextLookupAt < 0) {
       return;
     }
     try {
