@@ -68,6 +68,13 @@ public final class AnswerTimes {
     return estimate == null ? FIRST_NANOS : estimate.timeoutNanos();
   }
 
+  /// Like [#timeoutNanos], but only from the answers that have arrived, without the backoff after
+  /// [#lost].
+  public long measuredNanos(NodeId peer) {
+    Estimate estimate = estimates.get(peer);
+    return estimate == null ? FIRST_NANOS : estimate.timeoutNanos(MIN_NANOS);
+  }
+
   /// The shortest timeout of these peers, in nanoseconds; [#MIN_NANOS] if there are none.
   public long shortestTimeoutNanos(List<NodeId> peers) {
     long shortest = peers.isEmpty() ? MIN_NANOS : MAX_NANOS;
@@ -95,7 +102,11 @@ public final class AnswerTimes {
     }
 
     long timeoutNanos() {
-      return Math.clamp(smoothed + 4 * variation, leastNanos, MAX_NANOS);
+      return timeoutNanos(leastNanos);
+    }
+
+    long timeoutNanos(long least) {
+      return Math.clamp(smoothed + 4 * variation, least, MAX_NANOS);
     }
   }
 }

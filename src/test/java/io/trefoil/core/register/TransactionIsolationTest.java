@@ -137,4 +137,20 @@ class TransactionIsolationTest extends TransactionScript {
     assertEquals(0, outcomes.stream().filter(Outcome.Unknown.class::isInstance).count());
     assertTrue(outcomes.stream().filter(Outcome.Done.class::isInstance).count() >= 6);
   }
+
+  /// Node 0 is the first proposer, and none of its proposals for A arrives. It still serves other
+  /// keys.
+  @Test
+  void aProposerThatIsStuckOnAKeyPassesTheStepsOfOthersOn() {
+    committed(ask(transfer(1), ALL));
+    isLost =
+        packet ->
+            RegisterNetwork.from(packet) == 0
+                && packet.message() instanceof RegisterMessage.Accept accept
+                && accept.location().key().equals(A);
+    network.propose(0, add(A, 0).within(8_000));
+    network.run(500, connect(ALL));
+
+    committed(ask(transfer(5).within(250), OTHERS));
+  }
 }

@@ -13,8 +13,10 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.Seeds;
+import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.WorldSettings;
+import io.trefoil.wire.codec.WireLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +83,64 @@ class TransfersTest {
     cluster.world.ask(cluster.world.host(0), Request.of(read).within(8_000), answers::add);
     cluster.await(Duration.ofMillis(1_300), "the read ends", () -> !answers.isEmpty());
     assertInstanceOf(Outcome.Transacted.class, answers.getFirst().orElseThrow());
+  }
+
+  @Test
+  void aTransactionOnAThousandKeysCommitsAmongOthersAtThirtyMilliseconds() {
+    cluster.world.apply(
+        new Fault.Links(LinkQuality.GOOD.taking(Duration.ofMillis(15), Duration.ofMillis(16))));
+    cluster.run(Duration.ofSeconds(5));
+    IntStream.range(0, 6).forEach(this::useAccounts);
+    var all =
+        new OperationList(
+            IntStream.range(0, 1_000).mapToObj(i -> Request.of(add(account(i), 1))).toList());
+    List<Optional<Outcome>> answers = new ArrayList<>();
+
+    cluster.world.ask(cluster.world.host(0), Request.of(all).within(8_000), answers::add);
+
+    cluster.await(Duration.ofSeconds(9), "it ends", () -> !answers.isEmpty());
+    assertInstanceOf(Outcome.Transacted.class, answers.getFirst().orElseThrow(), answers::toString);
+  }
+
+  /// Writes one or two of a thousand accounts again and again, whatever the outcomes are.
+  private void useAccounts(int client) {
+    Supplier<Request> any = () -> Request.of(add(account(cluster.random.nextInt(1_000)), 1));
+    Request request =
+        client % 2 == 0 ? any.get() : Request.of(new OperationList(List.of(any.get(), any.get())));
+    cluster.world.ask(
+        cluster.world.host(client % 3),
+        request,
+        _ -> cluster.world.after(Duration.ofMillis(1), () -> useAccounts(client)));
+  }
+
+  @Test
+  void sixClientsAtANodeWhoseStreamsAreBlockedCostTransactionsAtTheOthersAboutASecond() {
+    cluster.world.apply(new Fault.SmallPackets(--nodes, WireLimits.DATAGRAM_BYTES));
+    IntStream.range(0, 6).forEach(this::orderAtTheLastNode);
+    List<Integer> healthy = List.of(0, 4, 6, 10); // Even clients send no Idempotency-Key.
+    for (int client : healthy) {
+      var transfer =
+          new OperationList(
+              List.of(
+                  Request.of(add(account(client / 6), 1)),
+                  Request.of(add(account(9 + client / 6), -1))));
+      repeat(client, () -> transfer);
+    }
+
+    cluster.run(Duration.ofSeconds(10));
+
+    assertTrue(healthy.stream().allMatch(client -> served[client] > 10));
+    assertTrue(longestNanos < 1_700_000_000, () -> "virtual ns: " + longestNanos);
+  }
+
+  private void orderAtTheLastNode(int client) {
+    var order = Cluster.put(new Key("order" + client), "x".repeat(5_000), new Condition.Always());
+    var both =
+        new OperationList(List.of(Request.of(add(account(client % 3), 1)), Request.of(order)));
+    cluster.world.ask(
+        cluster.world.host(2),
+        Request.of(both),
+        _ -> cluster.world.after(Duration.ofMillis(1), () -> orderAtTheLastNode(client)));
   }
 
   /// Three more clients read one account, write one, and read all.

@@ -3,6 +3,7 @@ package io.trefoil.core.register.proposer;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
@@ -11,6 +12,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
@@ -59,6 +61,9 @@ final class KeyQueue implements SlowLane.Waiter {
 
   /// The same while the key is locked.
   private static final int LOCK_WAIT_MILLIS = 300;
+
+  /// A round is stuck after so many timeouts for a round trip. It needs up to three round trips.
+  private static final int STUCK_TRIPS = 12;
 
   /// What the queues of a node share.
   ///
@@ -121,6 +126,7 @@ final class KeyQueue implements SlowLane.Waiter {
   private boolean waitsForLock;
 
   private int lockWaits;
+  private long roundBeganNanos;
   private boolean lastWasRepair;
   private int failuresInARow;
   private Outcome.Reason lastFailure = new Outcome.Reason.TimedOut();
@@ -139,6 +145,10 @@ final class KeyQueue implements SlowLane.Waiter {
   /// that one. If the batch is here already, its coordinator is told to keep waiting.
   void add(Submission submission, RegisterTurn turn) {
     Check.that(state != State.RETIRED, "a retired queue gets no work");
+    if (isStuckFor(submission, turn)) {
+      turn.send(submission.coordinator(), new Declined(submission.batch().number(), 0, 0));
+      return;
+    }
     Submission before = batches.get(submission.sender());
     if (before != null && before.batch().number() >= submission.batch().number()) {
       turn.send(
@@ -151,6 +161,25 @@ final class KeyQueue implements SlowLane.Waiter {
     shared.batchMemory().take(submission.bytes() - (before == null ? 0 : before.bytes()));
     lane.unblock();
     proceed(turn);
+  }
+
+  /// Whether another node's step of a transaction should go to the next proposer, because the
+  /// running round is long overdue. That happens if this node's streams are blocked. Each step
+  /// would otherwise wait here anew, while its transaction holds locks.
+  private boolean isStuckFor(Submission step, RegisterTurn turn) {
+    if (state != State.RUNNING
+        || step.batch().lane() == Lane.ORDINARY
+        || step.coordinator().id().equals(context.self())) {
+      return false;
+    }
+    RoundTrips trips = context.trips();
+    long tripNanos =
+        trips.live().nearestQuorumOf(trips.voters(partition)).stream()
+                .mapToLong(trips.answerTimes()::measuredNanos)
+                .max()
+                .orElseThrow()
+            + Value.transferMillis(attempt.valueBytes()) * 1_000_000;
+    return turn.nanos() - roundBeganNanos > STUCK_TRIPS * tripNanos;
   }
 
   private int delayMillis() {
@@ -308,6 +337,7 @@ final class KeyQueue implements SlowLane.Waiter {
     Check.that(state == State.READY, "a key has one round at a time");
     state = State.RUNNING;
     lastWasRepair = work.isRepair();
+    roundBeganNanos = turn.nanos();
     attempt = new Attempt(work, work.isRepair() ? repair : Optional.empty());
     if (work.hasOnlyReads()) {
       attempt.read(turn);
