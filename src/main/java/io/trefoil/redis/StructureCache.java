@@ -16,7 +16,9 @@ final class StructureCache {
   /// depend on each other.
   private static final int MIN_BYTES = 8 << 10;
 
-  private static final long MAX_WEIGHT = Runtime.getRuntime().maxMemory() / 12;
+  /// The cache may take the heap divided by this.
+  private static final int HEAP_DIVISOR = 12;
+
   private static final int ELEMENT_BYTES = 100;
 
   /// A collection with its stored form.
@@ -49,12 +51,16 @@ final class StructureCache {
 
   static synchronized void put(Decoded decoded) {
     int length = decoded.bytes.length;
+    if (length < MIN_BYTES) {
+      return;
+    }
+    long maxWeight = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
     long own = 2L * length + (long) ELEMENT_BYTES * decoded.structure.elementCount();
-    if (length >= MIN_BYTES && own <= MAX_WEIGHT) {
+    if (own <= maxWeight) {
       decoded.structure.attach(null);
       ENTRIES.addFirst(new Cached(new SoftReference<>(decoded), length, own));
       weight += own;
-      while (weight > MAX_WEIGHT) {
+      while (weight > maxWeight) {
         weight -= ENTRIES.removeLast().weight;
       }
     }

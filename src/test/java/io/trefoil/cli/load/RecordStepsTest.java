@@ -22,7 +22,7 @@ class RecordStepsTest {
 
   RecordStepsTest() throws IOException {
     store = new FakeStore();
-    client = Trefoil.connect(store.endpoint());
+    client = Trefoil.builder().routing(false).endpoints(store.endpoint()).build();
     steps = new RecordSteps(client.unwrap(Transport.class), new Throttle(1, 1), false);
   }
 

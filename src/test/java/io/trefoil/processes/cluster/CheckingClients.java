@@ -104,7 +104,13 @@ public final class CheckingClients implements AutoCloseable {
     this.name = name;
     this.keysOfEach = keysOfEach;
     List<URI> uris = Arrays.stream(endpoints.split(",")).map(Endpoint::parse).toList();
-    this.http = Trefoil.builder().endpoints(uris).timeout(answer).build().unwrap(Transport.class);
+    this.http =
+        Trefoil.builder()
+            .routing(false)
+            .endpoints(uris)
+            .timeout(answer)
+            .build()
+            .unwrap(Transport.class);
     for (int i = 0; i < CLIENTS; i++) {
       known.add(new TreeMap<>());
     }
@@ -175,7 +181,8 @@ public final class CheckingClients implements AutoCloseable {
   public List<String> readAllThrough(String endpoint) {
     int earlierErrors = errors.size();
     Queue<String> wrongReads = new ConcurrentLinkedQueue<>();
-    try (Trefoil one = Trefoil.builder().endpoints(endpoint).timeout(http.timeout()).build()) {
+    try (Trefoil one =
+        Trefoil.builder().routing(false).endpoints(endpoint).timeout(http.timeout()).build()) {
       Transport node = one.unwrap(Transport.class);
       each(
           client ->
