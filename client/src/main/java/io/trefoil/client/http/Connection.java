@@ -78,7 +78,10 @@ final class Connection {
       socket.setTcpNoDelay(true);
       http.bind(Endpoint.hasTls(address) ? handshake(tls, port) : socket);
     } catch (IOException e) {
-      throw new NotConnectedException(e);
+      throw new NotConnectedException(
+          isTunnel && !socket.isConnected()
+              ? new IOException("the proxy of this JVM has opened no tunnel: " + e.getMessage())
+              : e);
     }
   }
 

@@ -35,6 +35,10 @@ final class ConnectionPool {
         return each;
       }
     }
+    // The caller opens another one. Those of other nodes must not add up beside it.
+    if (2 * idle.size() > capacity) {
+      idle.removeLast().close();
+    }
     return null;
   }
 

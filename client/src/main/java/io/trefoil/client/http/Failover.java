@@ -491,7 +491,8 @@ final class Failover {
     nodes.start(
         attempt,
         call,
-        open.size() == 1 ? Math.min(left(), Node.TICK) : 0,
+        deadline,
+        open.size() == 1,
         answer -> answered.add(new Answered(attempt, answer)));
   }
 

@@ -39,7 +39,7 @@ final class Nodes {
    * The connections for requests, which the nodes share evenly. Most systems let a process open
    * 1,024 files.
    */
-  private static final int CONNECTIONS = 384;
+  private static final int CONNECTIONS = 256;
 
   private static final int CONNECTIONS_WITHOUT_QUORUM = 32;
 
@@ -197,14 +197,18 @@ final class Nodes {
   /**
    * Sends a request once, as soon as a connection is free.
    *
-   * @param quickNanos how long the calling thread may wait for the answer itself. Passing a request
-   *     to another thread and back costs as much as all the rest of it
+   * @param deadline a {@link System#nanoTime}
+   * @param mayWait whether the calling thread may wait briefly for the answer itself. Passing a
+   *     request to another thread and back costs as much as all the rest of it
    */
-  void start(Attempt attempt, HttpCall call, long quickNanos, Consumer<Answer> then) {
+  void start(
+      Attempt attempt, HttpCall call, long deadline, boolean mayWait, Consumer<Answer> then) {
     Node node = attempt.node;
     Runnable finish = () -> then.accept(ask(node, call, attempt.exchange, null));
-    int millis = (int) TimeUnit.NANOSECONDS.toMillis(quickNanos);
-    if (millis > 0
+    long nanos = deadline - attempt.startedAt;
+    int millis = (int) TimeUnit.NANOSECONDS.toMillis(Math.min(nanos, Node.TICK));
+    if (mayWait
+        && millis > 0
         && call.body().length <= SMALL_BODY_BYTES
         && !lacksQuorum(call)
         && node.lane.tryEnter()) {
@@ -230,7 +234,14 @@ final class Nodes {
     node.lane.execute(
         () -> {
           if (lacksQuorum(call)) {
-            withoutQuorum.execute(send);
+            // If the deadline cut it off, a clear "not done" would become "unknown".
+            long needed = Math.min(2 * call.nodeTime().toNanos(), nanos / 2);
+            withoutQuorum.execute(
+                () -> {
+                  if (deadline - System.nanoTime() > needed) {
+                    send.run();
+                  }
+                });
           } else {
             send.run();
           }
