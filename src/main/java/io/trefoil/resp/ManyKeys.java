@@ -109,7 +109,7 @@ public final class ManyKeys {
     }
     bytes += reply.length();
     if (bytes > Program.MAX_READ_REPLY_BYTES) {
-      throw new CommandException(Program.TOO_LARGE.error());
+      throw new CommandException(Program.TOO_LARGE.error() + ". A reply has at most 8 MiB");
     }
     memory.grow(reply.length());
     values[index - 1] =

@@ -205,7 +205,7 @@ public final class ProgramCall {
   private Uni<Optional<ProgramAnswer.Replies>> answered(ProgramAnswer answer) {
     return switch (answer) {
       case ProgramAnswer.Replies replies -> {
-        replies.largeValues().forEach(each -> SizeReports.report(session, each));
+        SizeReports.answered(session, replies);
         yield Uni.createFrom().item(Optional.of(replies));
       }
       case ProgramAnswer.Failed(String error) -> throw new CommandException(error);

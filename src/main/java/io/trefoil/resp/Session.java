@@ -303,6 +303,11 @@ public final class Session {
     }
   }
 
+  /// Whether too few voters of a key seem to be alive.
+  public boolean lacksQuorum(Key key) {
+    return services.node().lacksQuorum(key);
+  }
+
   /// What the client has subscribed to.
   public Subscriptions subscriptions() {
     return subscriptions;

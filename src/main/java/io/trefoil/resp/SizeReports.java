@@ -3,9 +3,12 @@ package io.trefoil.resp;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.redis.Bytes;
+import io.trefoil.redis.CommandException;
 import io.trefoil.redis.KeyName;
 import io.trefoil.redis.LargeValue;
+import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
+import io.trefoil.redis.program.ProgramAnswer;
 import io.trefoil.runtime.observe.LogLimit;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.problem.ProblemKind;
@@ -22,6 +25,11 @@ public enum SizeReports {
   NEARLY_FULL;
 
   private static final Logger LOG = Logger.getLogger(SizeReports.class);
+
+  /// How the errors of programs and scripts begin that have passed a limit.
+  private static final List<String> LIMITS =
+      List.of(
+          Program.TOO_LARGE.error(), "ERR A script has at most", "ERR The script passed its limit");
 
   @SuppressWarnings(
       "ImmutableEnumChecker") // The log belongs to the process, and so does its limit.
@@ -43,7 +51,8 @@ public enum SizeReports {
     boolean isOfSize =
         ErrorReplies.is(failure, ProblemKind.VALUE_TOO_LARGE)
             || ErrorReplies.is(failure, ProblemKind.BAD_KEY)
-            || Program.TOO_LARGE.error().equals(failure.getMessage());
+            || failure instanceof CommandException
+                && LIMITS.stream().anyMatch(failure.getMessage()::startsWith);
     if (isOfSize && !session.isUnauthenticated()) {
       boolean namesKey =
           words.size() > 1
@@ -58,7 +67,17 @@ public enum SizeReports {
     }
   }
 
-  static void report(Session session, LargeValue value) {
+  /// Reports what a program has met that has ended with replies.
+  static void answered(Session session, ProgramAnswer.Replies answer) {
+    answer.largeValues().forEach(each -> report(session, each));
+    for (Reply.Encoded reply : answer.replies()) {
+      if (reply.bytes().array()[0] == '-') {
+        failed(session, List.of(), new CommandException(reply.bytes().text().substring(1).strip()));
+      }
+    }
+  }
+
+  private static void report(Session session, LargeValue value) {
     int limit = session.settings().limits().valueBytes();
     if (value.bytes() > limit) {
       REFUSED.report(
@@ -90,7 +109,7 @@ public enum SizeReports {
                     session.address(),
                     AccessLog.printable(ErrorReplies.quoted(key.name())),
                     key.database(),
-                    what,
+                    AccessLog.printable(what),
                     leftOut));
   }
 }

@@ -195,6 +195,11 @@ public class NodeFacade {
     return status.survivesFailure();
   }
 
+  /// Whether too few voters of a key seem to be alive.
+  public boolean lacksQuorum(Key key) {
+    return status.lacksQuorum(key);
+  }
+
   /// The operations of the whole cluster in the last five minutes.
   public Uni<StatsView> stats() {
     return call(new NodeCall.DescribeStats(), GRACE_MILLIS, StatsView.class);

@@ -1,5 +1,6 @@
 package io.trefoil.runtime;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.Readiness;
 import jakarta.inject.Inject;
@@ -7,6 +8,7 @@ import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// The latest status of a node. Written by the event loop that hosts it, read by any thread.
 @Singleton
@@ -26,6 +28,7 @@ public class NodeStatus {
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean survivesFailure;
+  private volatile Predicate<Key> lacksQuorum = _ -> false;
   private volatile boolean draining;
   private volatile boolean warm = true;
   private volatile long heartbeatNanos;
@@ -163,8 +166,14 @@ public class NodeStatus {
     return survivesFailure;
   }
 
-  /// Sets whether every key would keep its quorum if one more node failed.
-  public void setSurvivesFailure(boolean value) {
-    survivesFailure = value;
+  boolean lacksQuorum(Key key) {
+    return lacksQuorum.test(key);
+  }
+
+  /// Sets whether every key would keep its quorum if one more node failed, and which keys have none
+  /// now.
+  public void setQuorums(boolean allSurviveFailure, Predicate<Key> without) {
+    survivesFailure = allSurviveFailure;
+    lacksQuorum = without;
   }
 }

@@ -1,6 +1,7 @@
 package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
@@ -41,5 +42,10 @@ public final class GatedFacade extends FakeFacade {
   @Override
   public boolean survivesFailure() {
     return survivesFailure;
+  }
+
+  @Override
+  public boolean lacksQuorum(Key key) {
+    return key.text().startsWith("lost");
   }
 }

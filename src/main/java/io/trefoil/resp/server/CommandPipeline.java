@@ -13,7 +13,9 @@ import io.trefoil.resp.Session;
 import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.settings.RespSettings;
+import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,6 +74,11 @@ final class CommandPipeline {
 
   /// Null while commands are run.
   private ProblemException refusal;
+
+  /// Null until a command has failed for lack of a quorum. Membership has then proved right, so
+  /// further keys that seem to have none fail at once. Each would otherwise hold up all callers of
+  /// a shared connection for its whole timeout.
+  private ProblemException noQuorum;
 
   private boolean isAloneRunning;
   private boolean wasReplyLarge;
@@ -217,10 +224,11 @@ final class CommandPipeline {
     group.forEach(entry -> commands.add(entry.command()));
     running.add(key);
     grouping.count(1);
+    ProblemException known = noQuorum != null && session.lacksQuorum(key) ? noQuorum : refusal;
     await(
         () ->
-            refusal != null
-                ? Uni.createFrom().<List<Reply.Encoded>>failure(refusal)
+            known != null
+                ? Uni.createFrom().<List<Reply.Encoded>>failure(known)
                 : session.authenticated(() -> ProgramCall.neighbours(session, commands)),
         replies -> {
           running.remove(key);
@@ -242,6 +250,13 @@ final class CommandPipeline {
 
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.
   private void failed(List<Entry> group, Throwable failure) {
+    if (ErrorReplies.is(failure, ProblemKind.QUORUM_UNAVAILABLE)) {
+      noQuorum =
+          new ProblemException(
+              Problem.of(
+                  ProblemKind.QUORUM_UNAVAILABLE,
+                  "Too few replicas of the key are left. Nothing was done."));
+    }
     boolean isTemporary =
         failure instanceof ProblemException known && known.problem().kind().isTemporary();
     if (group.size() > 1 && ErrorReplies.didNothing(failure) && !isTemporary) {

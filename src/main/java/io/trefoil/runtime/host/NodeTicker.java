@@ -2,6 +2,7 @@ package io.trefoil.runtime.host;
 
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.NodeId;
@@ -19,7 +20,8 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
 
@@ -187,9 +189,14 @@ final class NodeTicker {
     List<Long> versions = List.of(map.epoch(), node.membership().changes());
     if (!versions.equals(judgedVersions)) {
       judgedVersions = versions;
-      Predicate<NodeId> isAlive = node.membership()::isReachable;
-      status.setSurvivesFailure(
-          map.replicaSets().stream().allMatch(set -> Quorum.survivesFailure(set, isAlive)));
+      Set<NodeId> live =
+          map.members().stream()
+              .map(MapMember::id)
+              .filter(node.membership()::isReachable)
+              .collect(Collectors.toSet());
+      status.setQuorums(
+          map.replicaSets().stream().allMatch(set -> Quorum.survivesFailure(set, live::contains)),
+          key -> !Quorum.isMet(map.replicaSet(map.partitions().of(key)), live));
     }
   }
 }

@@ -117,6 +117,14 @@ class CommandPipelineTest extends TestPort {
     assertEquals("Call a, Put b, Get a, Call c", operations());
   }
 
+  @Test
+  void onlyTheFirstKeyWithoutAQuorumIsWaitedFor() throws IOException {
+    node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
+    start()
+        .expect("GET lost1; INCR lost2; INCR a", "-TRYAGAIN *; -TRYAGAIN Too few replicas *; :1");
+    assertEquals("Get lost1, Call a", operations());
+  }
+
   /// A busy machine only makes it take longer.
   @Test
   void neighboursCountAgainstTheRateAndAreNotRefused() throws IOException {

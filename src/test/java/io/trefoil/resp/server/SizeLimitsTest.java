@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -45,6 +46,7 @@ class SizeLimitsTest extends TestPort {
   }
 
   @Test
+  @Tag("slow")
   void theLogNamesTheKeyOfEachLimit() throws IOException {
     RawResp client = start("limits.value-bytes=1024");
     String part = "x".repeat(450);
@@ -58,6 +60,7 @@ class SizeLimitsTest extends TestPort {
               List.of(
                   "MULTI; RPUSH a " + part + "; GET z; EXEC",
                   "'a' of database 0. A command was refused"),
+              List.of("EVAL while(1)do\tend 1 c", "'c' of database 0. A command was refused"),
               List.of("SET b " + part.repeat(3), "'b' of database 0. A command was refused"))) {
         await(
             () -> {
