@@ -638,6 +638,9 @@ paths:
       summary: Tell a client library which node is best for each key
       description: |
         Any node serves any key, but a key's proposer needs the fewest messages. The answer has an ETag.
+
+        Any request may name its cluster in the header `Trefoil-Cluster`. A node of another cluster answers with 421 and
+        the problem `urn:trefoil:problem:wrong-cluster`: "The request is meant for another cluster".
       responses:
         '200':
           description: The routes.

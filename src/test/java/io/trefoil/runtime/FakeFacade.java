@@ -247,7 +247,9 @@ public class FakeFacade extends NodeFacade {
 
   @Override
   public synchronized Uni<RoutesView> routes() {
-    return unlessItFails(Optional.of(RoutesView.NONE));
+    return unlessItFails(
+        Optional.of(
+            new RoutesView("1", List.of(new RoutesView.LiveMember("node-a", "")), List.of(0))));
   }
 
   @Override

@@ -46,6 +46,7 @@ class JsonAnswersTest extends ApiTest {
     request().get("/v1/whoami").then().statusCode(200);
     node.show(ExampleViews.RING);
     request().get("/v1/cluster/ring").then().statusCode(200);
+    request().get("/v1/cluster/routes").then().statusCode(200);
     request().get("/v1/cluster/stats").then().statusCode(200);
     request().get("/v1/cluster/timeline").then().statusCode(200);
     node.show(ExampleViews.KEY);

@@ -19,6 +19,7 @@ import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.PreviewView;
 import io.trefoil.runtime.view.RingView;
+import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.service.problem.ProblemKind;
@@ -113,6 +114,7 @@ class OpenApiTest extends ApiTest {
     assertProperties("Preview.properties.moves.items", PreviewView.Move.class);
     assertProperties("Ring", RingView.class);
     assertProperties("RingMember", RingView.Share.class);
+    assertProperties("Routes", RoutesView.class);
     assertProperties("Preview", PreviewView.class);
     assertProperties("Preview.properties.peakToMean", PreviewView.PeakToMean.class);
     assertProperties("Preview.properties.members.items", PreviewView.Share.class);
