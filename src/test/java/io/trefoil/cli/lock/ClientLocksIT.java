@@ -206,6 +206,7 @@ class ClientLocksIT {
 
   private static Trefoil withLongTimeout(String endpoint) {
     return Trefoil.builder()
+        .routing(false)
         .endpoints(endpoint)
         .timeout(WaitLimit.MAX_WAIT)
         .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
