@@ -15,14 +15,15 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.platform.version>3.34.1</quarkus.platform.version>
+    <!-- The release with long-term support, so the extension is tested with it too. -->
+    <quarkus.platform.version>3.33.2</quarkus.platform.version>
     <trefoil.version>0.1.0-SNAPSHOT</trefoil.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>io.quarkus.platform</groupId>
+        <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
         <version>${quarkus.platform.version}</version>
         <scope>import</scope>

@@ -47,11 +47,11 @@ class ProjectsTest {
   }
 
   @Test
-  void allUseTheSameQuarkus() throws IOException {
+  void theLibrariesAndTheShopUseTheServersQuarkus() throws IOException {
     String quarkus = "<quarkus.platform.version>(.*?)<";
     assertEquals(find("pom.xml", quarkus), find("libraries/pom.xml", quarkus));
     assertEquals(find("pom.xml", quarkus), find(EXAMPLE + "pom.xml", quarkus));
-    assertEquals(find("pom.xml", quarkus), find(CACHES, quarkus));
+    
   }
 
   /// The lines without comments and indentation.

@@ -52,7 +52,7 @@ class CachesTest {
         new JedisConnectionFactory(
             new RedisStandaloneConfiguration(node.getHost(), node.getPort()),
             JedisClientConfiguration.builder().readTimeout(LONG).build());
-    connections.start();
+    connections.afterPropertiesSet();
     try {
       var names = RedisCacheManager.create(connections).getCache("names");
       names.put("0", "old");

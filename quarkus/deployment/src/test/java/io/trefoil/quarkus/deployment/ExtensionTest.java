@@ -23,7 +23,6 @@ import io.trefoil.client.Operation;
 import io.trefoil.client.RefusedException;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TypedEntry;
-import io.trefoil.client.Watch;
 import io.trefoil.quarkus.DevCluster;
 import io.trefoil.quarkus.KeyState;
 import io.trefoil.quarkus.ReactiveTrefoil;
@@ -36,7 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -184,9 +182,13 @@ class ExtensionTest {
   }
 
   private static boolean isWatching() {
-    return Thread.getAllStackTraces().values().stream()
-        .flatMap(Stream::of)
-        .anyMatch(frame -> frame.getClassName().equals(Watch.class.getName()));
+    String node = ConfigProvider.getConfig().getValue("quarkus.trefoil.endpoints", String.class);
+    return when()
+        .get(node + "/q/metrics")
+        .asString()
+        .lines()
+        .filter(line -> line.matches("trefoil_watchers[ {].*"))
+        .anyMatch(line -> !line.endsWith(" 0.0"));
   }
 
   /**
