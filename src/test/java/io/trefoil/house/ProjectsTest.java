@@ -51,7 +51,6 @@ class ProjectsTest {
     String quarkus = "<quarkus.platform.version>(.*?)<";
     assertEquals(find("pom.xml", quarkus), find("libraries/pom.xml", quarkus));
     assertEquals(find("pom.xml", quarkus), find(EXAMPLE + "pom.xml", quarkus));
-    
   }
 
   /// The lines without comments and indentation.
