@@ -75,10 +75,10 @@ final class CommandPipeline {
   /// Null while commands are run.
   private ProblemException refusal;
 
-  /// Null until a command has failed for lack of a quorum. Membership has then proved right, so
-  /// further keys that seem to have none fail at once. Each would otherwise hold up all callers of
-  /// a shared connection for its whole timeout.
-  private ProblemException noQuorum;
+  /// The key of a command that has failed for lack of a quorum; null once it has one again. Until
+  /// then membership has proved right, so further keys that seem to have none fail at once. Each
+  /// would otherwise hold up all callers of a shared connection for its whole timeout.
+  private Key lost;
 
   private boolean isAloneRunning;
   private boolean wasReplyLarge;
@@ -224,7 +224,8 @@ final class CommandPipeline {
     group.forEach(entry -> commands.add(entry.command()));
     running.add(key);
     grouping.count(1);
-    ProblemException known = noQuorum != null && session.lacksQuorum(key) ? noQuorum : refusal;
+    lost = lost != null && session.lacksQuorum(lost) ? lost : null;
+    ProblemException known = lost != null && session.lacksQuorum(key) ? noQuorum() : refusal;
     await(
         () ->
             known != null
@@ -248,14 +249,17 @@ final class CommandPipeline {
         });
   }
 
+  private static ProblemException noQuorum() {
+    return new ProblemException(
+        Problem.of(
+            ProblemKind.QUORUM_UNAVAILABLE,
+            "Too few replicas of the key are left. Nothing was done."));
+  }
+
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.
   private void failed(List<Entry> group, Throwable failure) {
     if (ErrorReplies.is(failure, ProblemKind.QUORUM_UNAVAILABLE)) {
-      noQuorum =
-          new ProblemException(
-              Problem.of(
-                  ProblemKind.QUORUM_UNAVAILABLE,
-                  "Too few replicas of the key are left. Nothing was done."));
+      lost = group.getFirst().command().key();
     }
     boolean isTemporary =
         failure instanceof ProblemException known && known.problem().kind().isTemporary();

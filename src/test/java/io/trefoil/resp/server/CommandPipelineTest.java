@@ -125,6 +125,13 @@ class CommandPipelineTest extends TestPort {
     assertEquals("Get lost1, Call a", operations());
   }
 
+  /// The key "a" has its quorum again. Membership may be wrong about the next failure.
+  @Test
+  void afterAnOutageAKeyWithoutAQuorumIsWaitedForAgain() throws IOException {
+    node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
+    start().expect("GET a; INCR lost", "-TRYAGAIN *; :1");
+  }
+
   /// A busy machine only makes it take longer.
   @Test
   void neighboursCountAgainstTheRateAndAreNotRefused() throws IOException {
