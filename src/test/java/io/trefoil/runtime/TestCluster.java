@@ -194,7 +194,8 @@ public final class TestCluster implements AutoCloseable {
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
             CopyPolicy.DEFAULT,
-            Duration.ofSeconds(90));
+            Duration.ofSeconds(90),
+            Duration.ZERO);
     return new NodeConfiguration(
         settings,
         fixed,

@@ -186,6 +186,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.slowStart =
         new SlowStart(
             rules.contains(Rule.START_SLOWLY) ? settings.slowStart() : Duration.ZERO,
+            settings.startup(),
             recoveredState.map().filter(map -> map.members().size() > 1).isPresent(),
             membership,
             stabilizer);

@@ -39,6 +39,7 @@ import java.util.Set;
 /// @param policy when the map changes, and how
 /// @param copyPolicy how fast replicas are made, and how often they are compared
 /// @param slowStart the longest [SlowStart]; zero for none
+/// @param startup how long the process has needed to get as far as starting the node
 public record NodeSettings(
     String cluster,
     String name,
@@ -57,7 +58,8 @@ public record NodeSettings(
     MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copyPolicy,
-    Duration slowStart) {
+    Duration slowStart,
+    Duration startup) {
 
   /// What the node tells other nodes about itself.
   NodeMetadata metadata() {

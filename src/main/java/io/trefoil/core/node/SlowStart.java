@@ -18,13 +18,16 @@ import java.util.OptionalLong;
 /// its time is over. It never begins again in the same run. Founders and a sole member have none,
 /// because no other node could take their clients.
 public final class SlowStart {
-  /// While most live members are starting, clients are waiting. The limit is divided by this then.
   private static final int HASTE = 3;
+
+  /// Measured with half a core, with and without the AOT cache.
+  private static final int WARM_UP_PER_STARTUP = 3;
 
   /// By this time, membership knows the other nodes.
   private static final Duration SETTLING = Duration.ofSeconds(5);
 
   private final Duration limit;
+  private final Duration urgentLimit;
   private final Swim membership;
   private final Stabilizer stabilizer;
 
@@ -38,13 +41,28 @@ public final class SlowStart {
   private OptionalLong sinceNanos = OptionalLong.empty();
 
   /// @param limit zero for no slow start
+  /// @param startup see [NodeSettings#startup]
   /// @param hasReturned whether the node was a member of a cluster of several nodes before this run
-  SlowStart(Duration limit, boolean hasReturned, Swim membership, Stabilizer stabilizer) {
+  SlowStart(
+      Duration limit,
+      Duration startup,
+      boolean hasReturned,
+      Swim membership,
+      Stabilizer stabilizer) {
     this.limit = limit;
+    this.urgentLimit = urgentLimit(limit, startup);
     this.membership = membership;
     this.stabilizer = stabilizer;
     this.isOver = limit.isZero();
     publish(hasReturned && !isOver);
+  }
+
+  /// The limit while most live members are starting, so that clients are waiting. It is a third of
+  /// the usual one. But a process that was slow to start is slow to warm up too, and would fail
+  /// many requests after so short a time.
+  static Duration urgentLimit(Duration limit, Duration startup) {
+    long needed = WARM_UP_PER_STARTUP * startup.toMillis();
+    return Duration.ofMillis(Math.clamp(needed, limit.toMillis() / HASTE, limit.toMillis()));
   }
 
   /// Whether the node holds back now.
@@ -93,7 +111,7 @@ public final class SlowStart {
     partitionsBehind = areClientsWaiting || isJoining ? 0 : stabilizer.catchingUp();
     boolean knowsOthers = live.size() > 1 || members.size() == 1;
     boolean isAble = hasLease && isWarm && partitionsBehind == 0 && knowsOthers;
-    boolean isTimeOver = waited >= limit.toNanos() / (isUrgent ? HASTE : 1);
+    boolean isTimeOver = waited >= (isUrgent ? urgentLimit : limit).toNanos();
     boolean isFounder = !isUnderWay() && !isJoining;
     isOver = isFounder || isAble || isTimeOver;
     publish(!isOver);

@@ -8,7 +8,9 @@ import io.trefoil.storage.StoreSettings;
 import io.trefoil.storage.SyncPolicy;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.PeerCipher;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -80,6 +82,7 @@ public record NodeConfiguration(
         node.membership(),
         node.policy(),
         node.copyPolicy(),
-        node.slowStart());
+        node.slowStart(),
+        Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()));
   }
 }

@@ -92,7 +92,8 @@ public final class SettingsReader {
         membership(),
         policy(),
         copyPolicy(),
-        settings.slowStart());
+        settings.slowStart(),
+        Duration.ZERO);
   }
 
   private AdmissionSettings admission(MemoryPlan memory) {

@@ -242,6 +242,7 @@ public record WorldSettings(
         MembershipSettings.DEFAULT,
         policy,
         copyPolicy,
-        Duration.ofSeconds(90));
+        Duration.ofSeconds(90),
+        Duration.ZERO);
   }
 }
