@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.random.RandomGenerator;
 
 /// One run from one seed. A cluster starts, clients work while faults happen, and then all faults
 /// are healed. After that every operation must succeed, and every history must be linearizable.
@@ -55,7 +55,8 @@ public final class Simulation {
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(10);
   private static final Duration TIMED_WITHIN = Duration.ofSeconds(60);
   private static final Duration MIRRORED_WITHIN = Duration.ofSeconds(30);
-  private static final int MIRRORS = 3;
+  private static final int WHOLE_MIRRORS = 2;
+  private static final int PARTIAL_MIRRORS = 6;
   private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
   private final SimulationSettings settings;
@@ -68,7 +69,7 @@ public final class Simulation {
   private final ForcedPartitions forcedPartitions = new ForcedPartitions();
   private final ClockErrors clockErrors = new ClockErrors();
   private final DataLossGuard dataLossGuard;
-  private final List<Mirror> mirrors;
+  private final List<Mirror> mirrors = new ArrayList<>();
   private boolean healed;
 
   /// Runs the product's node.
@@ -102,16 +103,31 @@ public final class Simulation {
     world.observe(clockErrors);
     Invariants.watch(world);
     this.dataLossGuard = new DataLossGuard(world);
-    this.mirrors =
-        IntStream.range(0, settings.scenario().isWatched() ? MIRRORS : 0)
-            .mapToObj(this::mirror)
-            .toList();
   }
 
-  private Mirror mirror(int number) {
+  /// Mirrors of some keys begin one after the other. In half of the runs no mirror has all keys, so
+  /// that some keys are written that nobody watches.
+  private void startMirrors() {
+    RandomGenerator random = world.streams().stream("mirrors");
+    for (int left = random.nextBoolean() ? WHOLE_MIRRORS : 0; left > 0; left--) {
+      mirror().connect();
+    }
+    for (int left = PARTIAL_MIRRORS; left > 0; left--) {
+      world.after(
+          Duration.ofNanos(random.nextLong(settings.duration().toNanos())),
+          () -> {
+            if (!healed) {
+              mirror().comeAndGo();
+            }
+          });
+    }
+  }
+
+  private Mirror mirror() {
     var checker = new ToldChanges(world, forcedPartitions::contains);
-    return new Mirror(
-        world, history, world.streams().stream("mirror " + number), checker, number == 0);
+    mirrors.add(
+        new Mirror(world, history, world.streams().stream("mirror " + mirrors.size()), checker));
+    return mirrors.getLast();
   }
 
   /// The world of the run, for inspection or observers.
@@ -171,7 +187,9 @@ public final class Simulation {
         .begin(world, this::happens);
     clients.expectSuccess(settings.scenario().mix() == FaultMix.CALM);
     workload.start(clients);
-    mirrors.forEach(Mirror::connect);
+    if (settings.scenario().isWatched()) {
+      startMirrors();
+    }
     long end =
         world.nanos() + Math.max(settings.duration().toNanos(), workload.minDuration().toNanos());
     while (!workload.isDone() && world.nanos() < end && world.violations().isEmpty()) {

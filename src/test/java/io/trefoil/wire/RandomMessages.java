@@ -101,9 +101,7 @@ public final class RandomMessages {
                           new Level(values.key().text(), "/", range()), true, values.coin())));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
-          case Message.OfListing(HeldKeys _) ->
-              new Message.OfWatch(
-                  new WatchMessage.Follow(values.count(0), values.count(0), values.count(0)));
+          case Message.OfListing(HeldKeys _) -> new Message.OfWatch(follow());
           case Message.OfListing(var listing) -> new Message.OfListing(after(listing));
           case Message.OfWatch(WatchMessage.Follow _) -> new Message.OfWatch(changes());
           case Message.OfWatch(WatchMessage.Changes _) ->
@@ -279,13 +277,36 @@ public final class RandomMessages {
     };
   }
 
+  private WatchMessage.Follow follow() {
+    long after = values.count(0);
+    List<Integer> entries = List.of(values.partition(), -values.partition());
+    return new WatchMessage.Follow(
+        values.count(0),
+        after,
+        values.count(0),
+        after / 2,
+        new WatchMessage.Wanted(
+            values.count(1),
+            values.count(1),
+            values.count(1),
+            entries,
+            Optional.of(values.coin() ? entries : List.<Integer>of()).filter(_ -> values.coin())));
+  }
+
   private WatchMessage.Changes changes() {
     long first = values.partition() + 1L;
     return new WatchMessage.Changes(
         values.count(1),
         first,
-        List.of(heldKey(), HeldKey.of(register())),
-        first + 1,
+        new WatchMessage.Excerpt(
+            first - 1,
+            first + 3,
+            List.of(first, first + 2),
+            List.of(heldKey(), HeldKey.of(register())),
+            values.partition()),
+        values.count(0),
+        values.count(1),
+        first + 3,
         List.of(values.partition()),
         values.count(1),
         values.count(0),

@@ -14,6 +14,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.WatchEvent;
+import io.trefoil.simulation.history.ClientCall;
 import io.trefoil.simulation.history.History;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Status;
@@ -29,10 +30,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// A client that keeps a copy of the store, as caches do. It watches all keys or one, with or
-/// without values, and lists them when it may have missed something. From time to time it goes on
-/// at another node. When nothing changes any more, its copy must equal the store, and it must be
-/// able to go on.
+/// A client that keeps a copy of the store, as caches do. It watches all keys, a prefix or one key,
+/// with or without values, and lists them when it may have missed something. From time to time it
+/// goes on at another node. When nothing changes any more, its copy must equal the store, and it
+/// must be able to go on.
 public final class Mirror {
 
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -43,6 +44,12 @@ public final class Mirror {
 
   /// One in this many resumed connections ends before its first changes.
   private static final int SHORT = 4;
+
+  /// One in this many moves of a mirror that [#comeAndGo] has started is a pause of up to
+  /// [#MAX_PAUSE]. That is long enough for the nodes to stop following its keys.
+  private static final int PAUSING = 3;
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(90);
 
   private final World world;
   private final History history;
@@ -55,9 +62,7 @@ public final class Mirror {
   private final ToldChanges checker;
   private final boolean values;
   private WatchedKeys keys = new WatchedKeys.WithPrefix("");
-
-  /// Whether it watches all keys only until it is told of one, and then that one.
-  private boolean isChoosing;
+  private boolean mayPause;
 
   /// How many more connections in a row must resume without events; see [#rest].
   private int quietWanted;
@@ -88,19 +93,29 @@ public final class Mirror {
   ///
   /// @param history records the values that it is told
   /// @param checker of this mirror alone
-  /// @param isOfOneKey whether it keeps only the first key that it is told of
-  public Mirror(
-      World world,
-      History history,
-      RandomGenerator random,
-      ToldChanges checker,
-      boolean isOfOneKey) {
+  public Mirror(World world, History history, RandomGenerator random, ToldChanges checker) {
     this.checker = checker;
     this.values = random.nextBoolean();
-    this.isChoosing = isOfOneKey;
     this.world = world;
     this.history = history;
     this.random = random;
+  }
+
+  /// Starts a mirror of some keys only, in place of [#connect].
+  public void connect(WatchedKeys some) {
+    keys = some;
+    connect();
+  }
+
+  /// Starts a mirror of a key that is in use, or of a prefix of that key. It sometimes pauses.
+  public void comeAndGo() {
+    List<ClientCall> calls = history.calls();
+    String key = calls.isEmpty() ? "key0" : calls.getLast().operation().key().text();
+    mayPause = true;
+    connect(
+        random.nextBoolean()
+            ? new WatchedKeys.One(new Key(key))
+            : new WatchedKeys.WithPrefix(key.substring(0, key.length() - random.nextInt(2))));
   }
 
   /// Watches at any running node.
@@ -125,7 +140,13 @@ public final class Mirror {
     world.after(
         Duration.ofNanos(random.nextLong(MAX_STAY.toNanos())),
         () -> {
-          if (own == connection) {
+          if (own != connection) {
+            return;
+          }
+          if (mayPause && random.nextInt(PAUSING) == 0) {
+            leave.run();
+            retry(++connection, Duration.ofNanos(random.nextLong(MAX_PAUSE.toNanos())));
+          } else {
             move();
           }
         });
@@ -135,6 +156,7 @@ public final class Mirror {
   /// a row without events.
   public void rest() {
     quietWanted = QUIET;
+    mayPause = false;
     move();
   }
 
@@ -150,8 +172,12 @@ public final class Mirror {
   }
 
   private void retry(int own) {
+    retry(own, RETRY);
+  }
+
+  private void retry(int own, Duration delay) {
     world.after(
-        RETRY,
+        delay,
         () -> {
           if (own == connection) {
             connect();
@@ -193,6 +219,9 @@ public final class Mirror {
   /// A connection may break between the changes and their position.
   private void take(WatchEvent.Changed event) {
     for (KeyChange change : event.changes()) {
+      if (!keys.contains(change.key())) {
+        world.violated("a watcher is told only of its keys", change + " for " + keys);
+      }
       checker.check(change);
       if (values) {
         checker.checkValue(change, Optional.ofNullable(event.records().get(change.key())));
@@ -203,12 +232,7 @@ public final class Mirror {
     if (!event.position().isEmpty() && !(isLeaving && random.nextBoolean())) {
       position = Optional.of(event.position());
     }
-    if (isChoosing) {
-      isChoosing = false;
-      keys = new WatchedKeys.One(event.changes().getFirst().key());
-      position = Optional.empty();
-      move();
-    } else if (quietWanted > 0 && !event.position().isEmpty()) {
+    if (quietWanted > 0 && !event.position().isEmpty()) {
       quietWanted = QUIET;
       moveSoon();
     } else if (isLeaving) {

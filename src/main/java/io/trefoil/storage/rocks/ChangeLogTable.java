@@ -11,16 +11,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import org.jboss.logging.Logger;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
-/// The change log for watchers, in the column family `node`. Its changes are in a ring of rows, so
-/// a new change overwrites an old one, and nothing has to be deleted while the log is kept.
+/// The change log for watchers, in the column family `node`. The changes of one write batch share a
+/// row, because a row for each would cost the store about as much as the register does. A row has
+/// the number of the log's oldest change, and then each change with its length before it. Only the
+/// thread that commits may write.
 final class ChangeLogTable {
 
   private static final Logger LOG = Logger.getLogger(ChangeLogTable.class);
@@ -28,10 +30,10 @@ final class ChangeLogTable {
   /// The run that writes the log, and then the run and the end of each earlier run.
   private static final byte[] RUNS = name("log/runs");
 
-  /// The numbers of the first and the last change.
+  /// The numbers of the first and the last change, when the head was written.
   private static final byte[] RANGE = name("log/range");
 
-  /// The names of changes begin with this; four bytes of their place in the ring follow.
+  /// The names of rows with changes begin with this; the number of their last change follows.
   private static final byte[] CHANGE = name("log/change/");
 
   /// All names above lie between these two.
@@ -39,8 +41,17 @@ final class ChangeLogTable {
 
   private static final byte[] AFTER = name("log0");
 
+  /// Old rows are deleted after so many changes, with one range.
+  private static final int TRIM_CHANGES = LogHead.MAX_CHANGES / 4;
+
   private final RocksDatabase database;
   private final StoreCodecs codecs;
+
+  /// The changes that wait for [#flush].
+  private final List<LogRow> waiting = new ArrayList<>();
+
+  /// This run has deleted the rows before this number.
+  private long trimmed;
 
   ChangeLogTable(RocksDatabase database, StoreCodecs codecs) {
     this.database = database;
@@ -49,32 +60,55 @@ final class ChangeLogTable {
 
   /// Adds the write of a new head to a batch. [LogHead#NONE] deletes the log.
   void put(WriteBatch batch, LogHead head) throws RocksDBException {
+    flush(batch);
     if (!head.isKept()) {
-      batch.deleteRange(database.node(), BEFORE, AFTER);
+      abandon(batch);
       return;
     }
     ByteBuffer runs = ByteBuffer.allocate(Long.BYTES * (1 + 2 * head.earlier().size()));
     runs.putLong(head.run());
     head.earlier().forEach(each -> runs.putLong(each.run()).putLong(each.end()));
     batch.put(database.node(), RUNS, runs.array());
-    putRange(batch, head.first(), head.end());
+    ByteBuffer range = ByteBuffer.allocate(2 * Long.BYTES);
+    batch.put(database.node(), RANGE, range.putLong(head.first()).putLong(head.end()).array());
   }
 
-  /// Adds the write of the next change to a batch.
-  void put(WriteBatch batch, LogRow row) throws RocksDBException {
-    batch.put(database.node(), place(row.number()), codecs.changes().encode().apply(row.change()));
-    putRange(batch, row.first(), row.number());
+  /// Notes the next change. [#flush] must follow before the batch with its register is written.
+  void add(LogRow row) {
+    waiting.add(row);
   }
 
-  private void putRange(WriteBatch batch, long first, long end) throws RocksDBException {
-    byte[] range = ByteBuffer.allocate(2 * Long.BYTES).putLong(first).putLong(end).array();
-    batch.put(database.node(), RANGE, range);
+  /// Adds the write of the noted changes to a batch.
+  void flush(WriteBatch batch) throws RocksDBException {
+    if (waiting.isEmpty()) {
+      return;
+    }
+    LogRow last = waiting.getLast();
+    List<byte[]> changes = new ArrayList<>(waiting.size());
+    int bytes = Long.BYTES;
+    for (LogRow each : waiting) {
+      changes.add(codecs.changes().encode().apply(each.change()));
+      bytes += Integer.BYTES + changes.getLast().length;
+    }
+    waiting.clear();
+    ByteBuffer row = ByteBuffer.allocate(bytes).putLong(last.first());
+    changes.forEach(change -> row.putInt(change.length).put(change));
+    batch.put(database.node(), rowName(last.number()), row.array());
+    if (last.first() >= trimmed + TRIM_CHANGES) {
+      batch.deleteRange(database.node(), rowName(trimmed), rowName(last.first()));
+      trimmed = last.first();
+    }
   }
 
-  /// Adds a write to a batch that hides the log from all later starts. This run does not continue
-  /// the log, so it would lack this run's changes, even if it could be read again.
+  /// Drops the noted changes, because their batch has failed.
+  void discard() {
+    waiting.clear();
+  }
+
+  /// Adds the deletion of the log to a batch. If this run does not continue the log, it would lack
+  /// this run's changes, even if it could be read again.
   void abandon(WriteBatch batch) throws RocksDBException {
-    batch.delete(database.node(), RUNS);
+    batch.deleteRange(database.node(), BEFORE, AFTER);
   }
 
   /// Moves an iterator behind the log, if it has reached the log, and returns it.
@@ -104,12 +138,46 @@ final class ChangeLogTable {
       earlier.add(new EarlierRun(runs.getLong(), runs.getLong()));
     }
     ByteBuffer range = ByteBuffer.wrap(require(RANGE));
-    LogHead head = new LogHead(run, earlier, range.getLong(), range.getLong());
-    Queue<HeldKey> changes = new ArrayDeque<>();
-    for (long number = head.first(); number <= head.end(); number++) {
-      changes.add(codecs.changes().decode().apply(require(place(number))));
+    long first = range.getLong();
+    long end = range.getLong();
+    Deque<HeldKey> changes = new ArrayDeque<>();
+    try (RocksIterator rows = database.db().newIterator(database.node())) {
+      rows.seekForPrev(rowName(Long.MAX_VALUE));
+      if (isRow(rows) && numberOf(rows) > end) {
+        end = numberOf(rows);
+        first = ByteBuffer.wrap(rows.value()).getLong();
+      }
+      for (; changes.size() <= end - first; rows.prev()) {
+        if (!isRow(rows) || numberOf(rows) != end - changes.size()) {
+          throw new RocksDBException("a row is missing");
+        }
+        changesOf(rows).reversed().stream()
+            .limit(end - first + 1 - changes.size())
+            .forEach(changes::addFirst);
+      }
     }
-    return new StoredLog(head, changes);
+    return new StoredLog(new LogHead(run, earlier, first, end), changes);
+  }
+
+  /// Whether an iterator is at a row with changes. If it has failed, that is thrown, because the
+  /// log must not seem to end earlier than it does.
+  private static boolean isRow(RocksIterator rows) throws RocksDBException {
+    rows.status();
+    return rows.isValid() && Arrays.mismatch(rows.key(), CHANGE) == CHANGE.length;
+  }
+
+  private static long numberOf(RocksIterator rows) {
+    return ByteBuffer.wrap(rows.key()).getLong(CHANGE.length);
+  }
+
+  private List<HeldKey> changesOf(RocksIterator rows) {
+    List<HeldKey> changes = new ArrayList<>();
+    for (var row = ByteBuffer.wrap(rows.value()).position(Long.BYTES); row.hasRemaining(); ) {
+      byte[] change = new byte[row.getInt()];
+      row.get(change);
+      changes.add(codecs.changes().decode().apply(change));
+    }
+    return changes;
   }
 
   private byte[] require(byte[] name) throws RocksDBException {
@@ -120,9 +188,8 @@ final class ChangeLogTable {
     return value;
   }
 
-  private static byte[] place(long number) {
-    int place = (int) (number % LogHead.MAX_CHANGES);
-    return ByteBuffer.allocate(CHANGE.length + Integer.BYTES).put(CHANGE).putInt(place).array();
+  private static byte[] rowName(long number) {
+    return ByteBuffer.allocate(CHANGE.length + Long.BYTES).put(CHANGE).putLong(number).array();
   }
 
   private static byte[] name(String ascii) {

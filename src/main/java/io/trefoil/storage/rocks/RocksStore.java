@@ -223,12 +223,14 @@ public final class RocksStore implements Store {
     try (WriteBatch batch = new WriteBatch()) {
       for (Write write : group) {
         if (erases(write) || write instanceof Write.OfSnapshot(SnapshotWrite.Freeze _)) {
+          log.flush(batch);
           database.write(batch, false);
           batch.clear();
         }
         put(batch, write);
         writes.add(write);
       }
+      log.flush(batch);
       batch.put(database.node(), NodeStateTable.WRITES, NodeStateTable.bytes(writes.counted()));
       reclaimer.record(batch);
       database.write(batch, durable);
@@ -238,6 +240,7 @@ public final class RocksStore implements Store {
       throw new IOException("The store cannot be written: " + failure.getMessage(), failure);
     } finally {
       cacheUpdates.clear();
+      log.discard();
     }
   }
 
@@ -392,9 +395,7 @@ public final class RocksStore implements Store {
         batch.put(name, value);
         cacheUpdates.add(cache.update(name, value));
         update(batch, partition, key, before, Indexed.of(register));
-        if (row.isPresent()) {
-          log.put(batch, row.get());
-        }
+        row.ifPresent(log::add);
       }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
         byte[] name = RegisterKey.of(replica.partition(), key);

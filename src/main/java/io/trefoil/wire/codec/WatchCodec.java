@@ -6,8 +6,12 @@ import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
+import io.trefoil.core.watch.protocol.WatchMessage.Wanted;
 import io.trefoil.wire.proto.WatchProto;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -44,21 +48,49 @@ public final class WatchCodec {
     out.varint(WatchProto.Follow.RUN_FIELD_NUMBER, follow.run());
     out.varint(WatchProto.Follow.AFTER_FIELD_NUMBER, follow.after());
     out.varint(WatchProto.Follow.BARRIER_FIELD_NUMBER, follow.barrier());
+    out.varint(WatchProto.Follow.FROM_FIELD_NUMBER, follow.from());
+    Wanted wanted = follow.wanted();
+    out.varint(WatchProto.Follow.GENERATION_FIELD_NUMBER, wanted.generation());
+    out.varint(WatchProto.Follow.KNOWN_FIELD_NUMBER, wanted.known());
+    out.varint(WatchProto.Follow.VERSION_FIELD_NUMBER, wanted.version());
+    out.uint32s(WatchProto.Follow.ADDED_FIELD_NUMBER, wanted.added(), Integer::intValue);
+    if (wanted.all().isPresent()) {
+      int all = out.begin(WatchProto.Follow.ALL_FIELD_NUMBER);
+      out.uint32s(
+          WatchProto.FilterEntries.ENTRIES_FIELD_NUMBER, wanted.all().get(), Integer::intValue);
+      out.end(all);
+    }
     out.end(message);
   }
 
   private static Follow follow(ProtoReader in) throws UndecodableException {
     long run = in.varint(WatchProto.Follow.RUN_FIELD_NUMBER);
     long after = in.varint(WatchProto.Follow.AFTER_FIELD_NUMBER);
-    unless(run >= 0 && after >= 0, "position");
-    return new Follow(run, after, in.varint(WatchProto.Follow.BARRIER_FIELD_NUMBER));
+    long barrier = in.varint(WatchProto.Follow.BARRIER_FIELD_NUMBER);
+    long from = in.varint(WatchProto.Follow.FROM_FIELD_NUMBER);
+    unless(run >= 0 && from >= 0 && from <= after, "position");
+    var wanted =
+        new Wanted(
+            in.varint(WatchProto.Follow.GENERATION_FIELD_NUMBER),
+            in.varint(WatchProto.Follow.KNOWN_FIELD_NUMBER),
+            in.varint(WatchProto.Follow.VERSION_FIELD_NUMBER),
+            entries(in, WatchProto.Follow.ADDED_FIELD_NUMBER),
+            in.optional(
+                WatchProto.Follow.ALL_FIELD_NUMBER,
+                all -> entries(all, WatchProto.FilterEntries.ENTRIES_FIELD_NUMBER)));
+    return new Follow(run, after, barrier, from, wanted);
+  }
+
+  private static List<Integer> entries(ProtoReader in, int field) throws UndecodableException {
+    return Arrays.stream(in.uint32s(field)).boxed().toList();
   }
 
   private static void encode(ProtoWriter out, int field, Changes changes) {
     int message = out.begin(field);
     out.varint(WatchProto.Changes.RUN_FIELD_NUMBER, changes.run());
     out.varint(WatchProto.Changes.FIRST_FIELD_NUMBER, changes.first());
-    ListingCodec.encodeKeys(out, WatchProto.Changes.CHANGES_FIELD_NUMBER, changes.changes());
+    Excerpt excerpt = changes.excerpt();
+    ListingCodec.encodeKeys(out, WatchProto.Changes.CHANGES_FIELD_NUMBER, excerpt.changes());
     out.varint(WatchProto.Changes.END_FIELD_NUMBER, changes.end());
     out.uint32s(WatchProto.Changes.GAPS_FIELD_NUMBER, changes.gaps(), Integer::intValue);
     out.varint(WatchProto.Changes.EPOCH_FIELD_NUMBER, changes.epoch());
@@ -73,6 +105,15 @@ public final class WatchCodec {
         .settledMillis()
         .ifPresent(
             millis -> out.optionalVarint(WatchProto.Changes.SETTLED_MILLIS_FIELD_NUMBER, millis));
+    out.varint(WatchProto.Changes.FROM_FIELD_NUMBER, excerpt.from());
+    out.varint(WatchProto.Changes.TO_FIELD_NUMBER, excerpt.to());
+    out.uint32s(
+        WatchProto.Changes.OFFSETS_FIELD_NUMBER,
+        excerpt.numbers(),
+        number -> (int) (number - excerpt.from()));
+    out.uint32(WatchProto.Changes.BYTES_FIELD_NUMBER, (int) excerpt.bytes());
+    out.varint(WatchProto.Changes.GENERATION_FIELD_NUMBER, changes.generation());
+    out.varint(WatchProto.Changes.VERSION_FIELD_NUMBER, changes.version());
     out.end(message);
   }
 
@@ -83,17 +124,44 @@ public final class WatchCodec {
     List<HeldKey> changes =
         in.repeated(WatchProto.Changes.CHANGES_FIELD_NUMBER, ListingCodec::heldKey);
     long end = in.varint(WatchProto.Changes.END_FIELD_NUMBER);
-    unless(end >= first + changes.size() - 1, "end");
+    unless(end >= first - 1, "end");
+    List<Integer> gaps = ModelCodec.partitions(in.uint32s(WatchProto.Changes.GAPS_FIELD_NUMBER));
+    long epoch = in.varint(WatchProto.Changes.EPOCH_FIELD_NUMBER);
+    long barrier = in.varint(WatchProto.Changes.BARRIER_FIELD_NUMBER);
+    List<EarlierRun> earlier =
+        in.repeated(WatchProto.Changes.EARLIER_FIELD_NUMBER, WatchCodec::earlierRun);
+    OptionalLong settledMillis = settledMillis(in);
+    Excerpt excerpt = excerpt(in, changes);
+    unless(excerpt.from() < first && excerpt.to() <= end, "excerpt");
     return new Changes(
         run,
         first,
-        changes,
+        excerpt,
+        in.varint(WatchProto.Changes.GENERATION_FIELD_NUMBER),
+        in.varint(WatchProto.Changes.VERSION_FIELD_NUMBER),
         end,
-        ModelCodec.partitions(in.uint32s(WatchProto.Changes.GAPS_FIELD_NUMBER)),
-        in.varint(WatchProto.Changes.EPOCH_FIELD_NUMBER),
-        in.varint(WatchProto.Changes.BARRIER_FIELD_NUMBER),
-        in.repeated(WatchProto.Changes.EARLIER_FIELD_NUMBER, WatchCodec::earlierRun),
-        settledMillis(in));
+        gaps,
+        epoch,
+        barrier,
+        earlier,
+        settledMillis);
+  }
+
+  private static Excerpt excerpt(ProtoReader in, List<HeldKey> changes)
+      throws UndecodableException {
+    long from = in.varint(WatchProto.Changes.FROM_FIELD_NUMBER);
+    long to = in.varint(WatchProto.Changes.TO_FIELD_NUMBER);
+    unless(from >= 0 && from <= to, "excerpt");
+    List<Long> numbers = new ArrayList<>(changes.size());
+    int last = 0;
+    for (int offset : in.uint32s(WatchProto.Changes.OFFSETS_FIELD_NUMBER)) {
+      unless(offset > last && offset <= to - from, "excerpt");
+      numbers.add(from + offset);
+      last = offset;
+    }
+    unless(numbers.size() == changes.size(), "excerpt");
+    long bytes = Integer.toUnsignedLong(in.uint32(WatchProto.Changes.BYTES_FIELD_NUMBER));
+    return new Excerpt(from, to, numbers, changes, bytes);
   }
 
   private static EarlierRun earlierRun(ProtoReader in) throws UndecodableException {

@@ -103,7 +103,7 @@ class RestartedVotersTest extends WatchFixture {
     answer(2, 1, 2, List.of(change("b", 3)));
     answer(3, 1, 2, List.of(change("b", 3)));
     caughtUp = lastChanged().position();
-    assertEquals(new Mark(1, 1, true), mark(1), "the undecided old change does not set it back");
+    assertEquals(new Mark(2, 1, true), mark(1), "the undecided old change does not set it back");
     passSeconds(2);
     passSeconds(5);
 
@@ -268,7 +268,9 @@ class RestartedVotersTest extends WatchFixture {
             new Changes(
                 asked.run(),
                 asked.after() + 1,
-                List.of(),
+                excerpt(asked.after() + 1, List.of()),
+                0,
+                0,
                 asked.after(),
                 List.of(),
                 1,

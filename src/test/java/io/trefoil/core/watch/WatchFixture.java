@@ -25,6 +25,7 @@ import io.trefoil.core.watch.protocol.WatchAlarm;
 import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.server.FakeReplicas;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /// A node with watchers that votes for nothing itself. Nodes 1, 2 and 3 vote for all keys.
 abstract class WatchFixture {
@@ -152,7 +154,28 @@ abstract class WatchFixture {
       long epoch,
       long barrier) {
     return new Changes(
-        run, first, changes, end, gaps, epoch, barrier, List.of(), OptionalLong.empty());
+        run,
+        first,
+        excerpt(first, changes),
+        0,
+        0,
+        end,
+        gaps,
+        epoch,
+        barrier,
+        List.of(),
+        OptionalLong.empty());
+  }
+
+  /// Consecutive changes, as from a voter without a filter.
+  static Excerpt excerpt(long first, List<HeldKey> changes) {
+    long end = first + changes.size() - 1;
+    return new Excerpt(
+        first - 1,
+        end,
+        LongStream.rangeClosed(first, end).boxed().toList(),
+        changes,
+        changes.stream().mapToInt(each -> WatchMemory.bytesOf(each.key())).sum());
   }
 
   /// The first answer of a run that continues the log of an earlier one.
@@ -164,7 +187,9 @@ abstract class WatchFixture {
         new Changes(
             earlier.run() + 1,
             first,
-            changes,
+            excerpt(first, changes),
+            0,
+            0,
             end,
             List.of(),
             voters.epoch(),
@@ -180,7 +205,26 @@ abstract class WatchFixture {
     }
   }
 
+  /// Sends an answer as one for the filter of the last question.
   void answer(int node, Changes changes) {
+    var wanted = questions.get(new NodeId(node)).wanted();
+    deliver(
+        node,
+        new Changes(
+            changes.run(),
+            changes.first(),
+            changes.excerpt(),
+            wanted.generation(),
+            wanted.version(),
+            changes.end(),
+            changes.gaps(),
+            changes.epoch(),
+            changes.barrier(),
+            changes.earlier(),
+            changes.settledMillis()));
+  }
+
+  void deliver(int node, Changes changes) {
     handle(new Input.Heard<>(peer(new NodeId(node)), changes));
   }
 

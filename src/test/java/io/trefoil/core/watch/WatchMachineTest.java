@@ -92,8 +92,10 @@ class WatchMachineTest extends WatchFixture {
         };
     machine = machine(Rule.ALL);
     List<Object> answers = new ArrayList<>();
+    var wanted = new WatchMessage.Wanted(1, 1, 1, List.of(), Optional.empty());
     Input<WatchMessage, WatchAlarm> question =
-        new Input.Heard<>(directory.peer(new NodeId(1)), new WatchMessage.Follow(0, 0, 0));
+        new Input.Heard<>(
+            directory.peer(new NodeId(1)), new WatchMessage.Follow(0, 0, 0, 0, wanted));
 
     machine.on(question, new Now(0, 0), answers::add);
     assertEquals(List.of(), answers);

@@ -58,8 +58,7 @@ class MirrorTest {
             cluster.world,
             cluster.history,
             new Random(seed),
-            new ToldChanges(cluster.world, _ -> false),
-            false);
+            new ToldChanges(cluster.world, _ -> false));
     mirror.connect();
     cluster.run(Duration.ofSeconds(3));
 

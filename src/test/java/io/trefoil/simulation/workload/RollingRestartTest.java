@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberStatus;
+import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.Cluster;
@@ -106,11 +107,11 @@ class RollingRestartTest {
   }
 
   private void watch() {
-    for (int seed = 0; seed < 4; seed++) {
+    for (String prefix : List.of("", "", "", "", "k1", "k2", "k12", "quiet")) {
       var checker = new ToldChanges(cluster.world, _ -> false);
-      mirrors.add(new Mirror(cluster.world, cluster.history, new Random(seed), checker, false));
+      mirrors.add(new Mirror(cluster.world, cluster.history, new Random(mirrors.size()), checker));
+      mirrors.getLast().connect(new WatchedKeys.WithPrefix(prefix));
     }
-    mirrors.forEach(Mirror::connect);
     write();
     cluster.run(Duration.ofSeconds(2));
   }

@@ -112,7 +112,6 @@ class RocksStoreTest extends StoreContract {
     assertEquals(Optional.empty(), reopen().recovered().saved());
   }
 
-  /// The numbers pass the end of the ring.
   @Test
   void theChangeLogIsThereUntilItIsEnded() throws IOException {
     long first = LogHead.MAX_CHANGES - 2;
@@ -135,6 +134,33 @@ class RocksStoreTest extends StoreContract {
     assertEquals(changes.subList(1, 4), List.copyOf(log.changes()));
     store.commit(List.of(new Write.OfLog(LogHead.NONE)), true);
     assertEquals(Optional.empty(), reopen().recovered().log());
+  }
+
+  /// The oldest change lies in the middle of a row, and older rows are deleted meanwhile.
+  @Test
+  void aLongChangeLogKeepsItsLatestChanges() throws IOException {
+    int count = LogHead.MAX_CHANGES / 2;
+    int kept = 150;
+    Register register = Samples.register(1);
+    store.commit(List.of(new Write.OfLog(new LogHead(5, List.of(), 1, 0))), true);
+    List<HeldKey> changes = new ArrayList<>();
+    List<Write> group = new ArrayList<>();
+    for (int number = 1; number <= count; number++) {
+      changes.add(HeldKey.of(new StoredRegister(new Key("k" + number), register)));
+      var row = new LogRow(number, changes.getLast(), Math.max(1, number - kept + 1));
+      group.add(
+          new Write.OfRegister(
+              new RegisterWrite.Changed(0, APPLE, Indexed.NOT, register, Optional.of(row))));
+      if (number % 64 == 0) {
+        store.commit(group, false);
+        group.clear();
+      }
+    }
+
+    StoredLog log = reopen().recovered().log().orElseThrow();
+
+    assertEquals(new LogHead(5, List.of(), count - kept + 1, count), log.head());
+    assertEquals(changes.subList(count - kept, count), List.copyOf(log.changes()));
   }
 
   /// The change comes back, as after a passing failure to read it. But the run that did not find
@@ -270,7 +296,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {6, 8})
+  @ValueSource(ints = {7, 9})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -284,7 +310,7 @@ class RocksStoreTest extends StoreContract {
             .endsWith(
                 "has format "
                     + format
-                    + ", which this release cannot read: it reads format 7."
+                    + ", which this release cannot read: it reads format 8."
                     + " Run 'trefoil backup' with the release that wrote it, and"
                     + " 'trefoil restore' into a new cluster."),
         refusal.getMessage());

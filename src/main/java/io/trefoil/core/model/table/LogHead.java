@@ -13,7 +13,7 @@ public record LogHead(long run, List<EarlierRun> earlier, long first, long end) 
   /// No log is kept on disk.
   public static final LogHead NONE = new LogHead(0, List.of(), 1, 0);
 
-  /// The most changes from `first` to `end`. So a store may keep them in a ring of this size.
+  /// The most changes from `first` to `end`.
   public static final int MAX_CHANGES = 1 << 16;
 
   /// Whether a log is kept on disk.

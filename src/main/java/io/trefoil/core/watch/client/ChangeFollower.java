@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
@@ -16,6 +17,7 @@ import io.trefoil.core.watch.protocol.WatchAlarm.CheckDue;
 import io.trefoil.core.watch.protocol.WatchAlarm.RepeatDue;
 import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
@@ -33,7 +35,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Follows the change logs of all voters while this node has watchers, and tells the watchers which
-/// changes took effect.
+/// changes took effect. The voters send only the changes of this node's [Interests].
 ///
 /// Every record that is not overwritten reaches all voters of its partition sooner or later, and
 /// each voter logs it then. So a watcher misses nothing as long as, for each of its partitions, the
@@ -64,6 +66,7 @@ public final class ChangeFollower {
 
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
+  private final Interests interests;
   private final OpenChanges open;
   private final PublishedChanges published;
   private final Map<NodeId, Feed> feeds = new LinkedHashMap<>();
@@ -108,8 +111,9 @@ public final class ChangeFollower {
     this.pending =
         new PendingWatchers(directory, feeds, coverage, open, published, watchers, renewal);
     // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
-    // so that such an answer cannot pass one of ours.
+    // and versions, so that such an answer cannot be taken for one to this run.
     this.barrier = (Long.reverse(settings.run()) >>> 2) + 1;
+    this.interests = new Interests(barrier);
   }
 
   /// Adds a watcher, which stays pending until it can resume or start. The first watcher makes this
@@ -118,12 +122,24 @@ public final class ChangeFollower {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
     var wish = new PendingWatchers.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
     pending.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
+    if (interests.add(command.keys())) {
+      feeds.values().forEach(Feed::widen);
+    }
     if (epoch == 0) {
       turn.wake(new CheckDue(), CHECK);
       follow(turn);
-    } else if (from.isPresent()) {
+      return;
+    }
+    if (from.isPresent()) {
       raiseBarrier(command.keys(), turn);
-    } else {
+    }
+    // Only the voters of these keys are asked now. The others learn of them with their next poll.
+    for (NodeId voter : coverage.voters(command.keys())) {
+      if (feeds.get(voter).canCatchUp()) {
+        ask(voter, turn);
+      }
+    }
+    if (from.isEmpty()) {
       admit(turn);
     }
   }
@@ -131,6 +147,7 @@ public final class ChangeFollower {
   /// Removes a watcher, whether it is pending or running. An unknown number is allowed.
   public void end(long number, WatchTurn turn) {
     pending.remove(number);
+    watchers.keysOf(number).ifPresent(interests::use);
     watchers.remove(number);
     leftNanos = turn.nanos();
   }
@@ -168,7 +185,8 @@ public final class ChangeFollower {
     renewal.restart(turn.nanos());
     List<NodeId> voters = coverage.voters(Coverage.ALL);
     feeds.keySet().retainAll(voters);
-    voters.forEach(voter -> feeds.computeIfAbsent(voter, _ -> new Feed(voter, turn.nanos())));
+    voters.forEach(
+        voter -> feeds.computeIfAbsent(voter, _ -> new Feed(voter, interests, turn.nanos())));
     raiseBarrier(Coverage.ALL, turn);
   }
 
@@ -203,22 +221,12 @@ public final class ChangeFollower {
     if (feed == null || feed.isOutdated(answer)) {
       return;
     }
+    boolean isAwaited = feed.isAwaited(answer);
     follow(feed, answer, turn);
-    long number = answer.first();
-    for (HeldKey held : answer.changes()) {
-      if (feed.advance(number)) {
-        bytesSinceProgress += WatchMemory.bytesOf(held.key());
-        if (published.isKnown(held)) {
-          published.reportedAlso(feed.node, new Place(feed.log(), number), held);
-        } else {
-          open.add(feed, number, held, turn.nanos())
-              .flatMap(published::add)
-              .ifPresent(watchers::add);
-        }
-      }
-      number++;
+    read(feed, answer, turn);
+    if (isAwaited) {
+      ask(from.id(), turn);
     }
-    ask(from.id(), turn);
     // Too many changes wait for a quorum. To bound the memory, drop them all and start over.
     if (!makeRoom()) {
       resync((_, _) -> true, turn);
@@ -235,12 +243,18 @@ public final class ChangeFollower {
   /// Takes all but the changes from an answer. Watchers are reviewed before the changes are read,
   /// because they would otherwise get positions that hide a gap.
   private void follow(Feed feed, Changes answer, WatchTurn turn) {
-    boolean goesOn = feed.goesOnWith(answer);
-    boolean isReviewNeeded = !goesOn || answer.run() != feed.run() || feed.hasNewGap(answer);
-    if (!goesOn && feed.run() != 0) {
+    boolean isContinued = feed.goesOnWith(answer);
+    boolean goesOn = isContinued && !feed.isTooLate(answer);
+    boolean isReviewNeeded =
+        !goesOn
+            || answer.run() != feed.run()
+            || feed.hasNewGap(answer)
+            || feed.beginsCatchUp(answer)
+                && watchers.anyMatch(origin -> origin.ahead().containsKey(feed.node));
+    if (!isContinued && feed.run() != 0) {
       open.ignoreWhatIsOnlyIn(feed);
     }
-    if (feed.follow(answer, turn.nanos())) {
+    if (feed.follow(answer, turn.nanos()) || !goesOn) {
       coverage.changed();
       renewal.restart(turn.nanos());
       isReviewDue = true;
@@ -248,6 +262,36 @@ public final class ChangeFollower {
     if (isReviewNeeded) {
       review(node -> goesOn || !node.equals(feed.node), turn);
     }
+  }
+
+  /// Counts the changes of an answer towards their quorums, and queues those that took effect.
+  private void read(Feed feed, Changes answer, WatchTurn turn) {
+    Excerpt excerpt = answer.excerpt();
+    for (int i = 0; i < excerpt.changes().size(); i++) {
+      long number = excerpt.numbers().get(i);
+      HeldKey held = excerpt.changes().get(i);
+      List<WatchedKeys> wanting = interests.containing(held.key());
+      if (!feed.isUnread(number, interests.versionOf(wanting), answer)) {
+        continue;
+      }
+      if (published.isKnown(held)) {
+        published.reportedAlso(feed.node, new Place(feed.log(), number), held);
+      } else {
+        open.add(feed, number, held, turn.nanos())
+            .flatMap(published::add)
+            .ifPresent(change -> watchers.add(change, wanting));
+        // A late log may have completed the quorum of an old change, which watchers were then told.
+        // They need the later changes of that key, however old those are.
+        if (feed.isOld(number)
+            && open.contains(held.key())
+            && published.contains(held.key())
+            && wanting.stream().anyMatch(watchers::contains)) {
+          open.resolve(held.key(), turn.nanos());
+        }
+      }
+    }
+    bytesSinceProgress += excerpt.to() > feed.position() ? excerpt.bytes() : 0;
+    feed.advance(answer);
   }
 
   /// Forgets the oldest changes until the others fit into the memory. The published ones keep a
@@ -286,7 +330,7 @@ public final class ChangeFollower {
   private String position(WatchedKeys keys, Origin origin) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>();
     for (Feed feed : feeds.values()) {
-      if (origin.ahead().get(feed.node) instanceof Mark mark && feed.isBehind(mark)) {
+      if (origin.ahead().get(feed.node) instanceof Mark mark && feed.isBehind(mark, keys)) {
         marks.put(feed.node, mark);
       } else if (feed.run() != 0) {
         marks.put(
@@ -327,7 +371,7 @@ public final class ChangeFollower {
   private void review(Predicate<NodeId> goesOn, WatchTurn turn) {
     isReviewDue = false;
     watchers.revise(
-        (keys, origin) -> coverage.withoutGaps(keys, coverage.caughtUp(origin.keeping(goesOn))));
+        (keys, origin) -> coverage.withoutGaps(keys, caughtUp(keys, origin.keeping(goesOn), turn)));
     if (rules.contains(Rule.RESYNC_AFTER_GAPS)) {
       resync(
           (keys, origin) ->
@@ -338,6 +382,18 @@ public final class ChangeFollower {
               },
           turn);
     }
+  }
+
+  /// Lets a resumed watcher rely on the logs that turn out to continue from its marks. Some changes
+  /// after such a mark may have been read for another interest, and taken for old ones.
+  private Origin caughtUp(WatchedKeys keys, Origin origin, WatchTurn turn) {
+    return coverage.caughtUp(
+        keys,
+        origin,
+        (feed, mark) -> {
+          feed.need(mark, keys);
+          open.resolveAfter(feed, mark.after(), keys, turn.nanos());
+        });
   }
 
   /// Makes running watchers pending again, without a position, so that they list their keys again.
@@ -356,6 +412,7 @@ public final class ChangeFollower {
   /// The periodic check. It settles undecided changes, ends the watches that have timed out or lost
   /// their quorum, sends new positions, and stops following when no watcher has come for a while.
   public void checkDue(WatchTurn turn) {
+    sweep(turn);
     open.check(turn.nanos());
     if (isReviewDue || watchers.anyMatch(origin -> !origin.ahead().isEmpty())) {
       review(_ -> true, turn);
@@ -377,6 +434,17 @@ public final class ChangeFollower {
     }
   }
 
+  /// Drops the interests that nobody has any more, and what is known of their keys. That would
+  /// become outdated, and an undecided change would never get its quorum.
+  private void sweep(WatchTurn turn) {
+    Set<WatchedKeys> awaited = pending.keys();
+    if (interests.sweep(keys -> watchers.contains(keys) || awaited.contains(keys), turn.nanos())) {
+      Predicate<Key> isUnwanted = key -> interests.containing(key).isEmpty();
+      open.removeIf(isUnwanted);
+      published.removeIf(isUnwanted);
+    }
+  }
+
   /// Lets the watchers that lack a log rely on all logs again, once that is safe. They get their
   /// new position at once, because this node may be the next to restart.
   private void renew(WatchTurn turn) {
@@ -384,7 +452,9 @@ public final class ChangeFollower {
     if (renewal.proceed(barrier, epoch, turn.nanos())) {
       raiseBarrier(Coverage.ALL, turn);
     } else if (renewal.isDone() && watchers.anyMatch(origin -> !origin.equals(complete))) {
-      watchers.revise((keys, origin) -> coverage.isSure(keys, origin) ? complete : origin);
+      watchers.revise(
+          (keys, origin) ->
+              coverage.isSure(keys, origin) && coverage.isRead(keys) ? complete : origin);
       tellProgress(turn);
     }
   }
@@ -396,7 +466,7 @@ public final class ChangeFollower {
 
   private void forgetAll() {
     feeds.clear();
-    open.clear();
+    open.removeIf(_ -> true);
     published.removeIf(_ -> true);
     pending.startOver();
     epoch = 0;

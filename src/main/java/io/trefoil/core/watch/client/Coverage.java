@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -129,16 +130,18 @@ final class Coverage {
   /// The origin of a watcher that resumes: the logs that continue from its marks without a gap.
   Origin resuming(WatchedKeys keys, WatchPosition from) {
     List<NodeId> whole =
-        nodes(feed -> from.marks().get(feed.node) instanceof Mark mark && feed.goesOnFrom(mark));
+        nodes(
+            feed ->
+                from.marks().get(feed.node) instanceof Mark mark && feed.goesOnFrom(mark, keys));
     long epoch = Math.min(from.epoch(), directory.epoch());
     return withoutGaps(
-        keys, new Origin(epoch, Math.min(from.joined(), epoch), whole, ahead(from.marks())));
+        keys, new Origin(epoch, Math.min(from.joined(), epoch), whole, ahead(keys, from.marks())));
   }
 
-  private Map<NodeId, Mark> ahead(Map<NodeId, Mark> marks) {
+  private Map<NodeId, Mark> ahead(WatchedKeys keys, Map<NodeId, Mark> marks) {
     Map<NodeId, Mark> ahead = new LinkedHashMap<>();
     for (Feed feed : feeds.values()) {
-      if (marks.get(feed.node) instanceof Mark mark && feed.isBehind(mark)) {
+      if (marks.get(feed.node) instanceof Mark mark && feed.isBehind(mark, keys)) {
         ahead.put(feed.node, mark);
       }
     }
@@ -148,7 +151,9 @@ final class Coverage {
   /// Adds to an origin the logs that turn out to continue from its marks, and drops the marks that
   /// are no longer ahead. No change after such a mark may have been read yet, because it was not
   /// treated as one that the watcher needs.
-  Origin caughtUp(Origin origin) {
+  ///
+  /// @param added is called with each log that is added, and the watcher's mark in it
+  Origin caughtUp(WatchedKeys keys, Origin origin, BiConsumer<Feed, Mark> added) {
     if (origin.ahead().isEmpty()) {
       return origin;
     }
@@ -156,19 +161,22 @@ final class Coverage {
     for (Feed feed : feeds.values()) {
       if (origin.whole().contains(feed.node)) {
         whole.add(feed.node);
-      } else if (origin.ahead().get(feed.node) instanceof Mark mark
-          && feed.goesOnFrom(mark)
-          && feed.position() <= mark.after()) {
-        feed.need(mark);
+      } else if (origin.ahead().get(feed.node) instanceof Mark mark && feed.isBefore(mark, keys)) {
+        added.accept(feed, mark);
         whole.add(feed.node);
       }
     }
-    return new Origin(origin.epoch(), origin.joined(), whole, ahead(origin.ahead()));
+    return new Origin(origin.epoch(), origin.joined(), whole, ahead(keys, origin.ahead()));
   }
 
   /// The origin that relies on all logs, for all replicas of the current map.
   Origin complete() {
     return new Origin(directory.epoch(), directory.epoch(), nodes(_ -> true));
+  }
+
+  /// Whether all logs have been read for some keys, so that their watchers may be renewed.
+  boolean isRead(WatchedKeys keys) {
+    return feeds.values().stream().allMatch(feed -> feed.hasRead(keys));
   }
 
   /// Removes from an origin the logs that are no longer followed, and those that now have a gap in

@@ -2,21 +2,63 @@ package io.trefoil.core.watch.client;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.EarlierRun;
+import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
+import io.trefoil.core.watch.protocol.WatchMessage.Wanted;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /// This node's progress in reading the change log of one voter. If the voter restarts without its
 /// log, or the log drops changes before this node has read them, the feed starts over at the oldest
 /// change that the voter still has.
+///
+/// The voter sends only the changes of this node's [Interests]. So for a new interest, the part of
+/// the log that was read already is read again: a [CatchUp].
 final class Feed {
 
+  private static final long NONE = Long.MAX_VALUE;
+
+  /// Reads the log up to [Feed#position] for the interests that were added since [Feed#known].
+  private static final class CatchUp {
+    /// The version of the latest of these interests.
+    final long version;
+
+    /// The number of the last change that was read for them.
+    long position;
+
+    /// Their watchers need the changes after this number. No mark passes it before those are read.
+    long old;
+
+    /// Whether the voter has told how far its log reaches back.
+    boolean isAnswered;
+
+    CatchUp(long version, long position, long old) {
+      this.version = version;
+      this.position = position;
+      this.old = old;
+    }
+  }
+
   final NodeId node;
+  private final Interests interests;
+
+  /// The log has been read up to [#position] for the interests up to this version.
+  private long known;
+
+  /// The generation of the voter's filter, according to its latest answer.
+  private long generation;
+
+  /// The catch-up that is under way; null if there is none.
+  private CatchUp catchUp;
+
+  /// [CatchUp#old] of the next catch-up; [#NONE] if no interest waits for one.
+  private long nextOld = NONE;
 
   /// The voter's latest run; 0 until the voter has answered.
   private long run;
@@ -65,14 +107,47 @@ final class Feed {
 
   private long heardNanos;
 
-  Feed(NodeId node, long nowNanos) {
+  Feed(NodeId node, Interests interests, long nowNanos) {
     this.node = node;
+    this.interests = interests;
+    this.known = interests.version();
     this.heardNanos = nowNanos;
   }
 
-  /// Whether an answer is from a run that has ended, and whose log a later run continues.
+  /// Whether an answer is from a run that has ended, and whose log a later run continues; or if it
+  /// was made for fewer interests than the log has been read for.
   boolean isOutdated(Changes answer) {
-    return EarlierRun.isContinued(earlier, answer.run(), 0);
+    return EarlierRun.isContinued(earlier, answer.run(), 0)
+        || answer.version() != known && !isCatchUp(answer);
+  }
+
+  private boolean isCatchUp(Changes answer) {
+    return catchUp != null && answer.version() == catchUp.version;
+  }
+
+  /// Whether an answer is to the question that was sent last, as far as its interests go.
+  boolean isAwaited(Changes answer) {
+    return catchUp == null || isCatchUp(answer);
+  }
+
+  /// Whether an answer is the first of a catch-up.
+  boolean beginsCatchUp(Changes answer) {
+    return isCatchUp(answer) && !catchUp.isAnswered;
+  }
+
+  /// Whether the log has dropped changes that the watchers of new interests need.
+  boolean isTooLate(Changes answer) {
+    return isCatchUp(answer) && answer.excerpt().from() > Math.max(catchUp.position, catchUp.old);
+  }
+
+  /// Notes that there is a new interest. The next question that can will ask for it.
+  void widen() {
+    nextOld = Math.min(nextOld, Math.max(position, history));
+  }
+
+  /// Whether the next question would begin a catch-up.
+  boolean canCatchUp() {
+    return catchUp == null && nextOld != NONE;
   }
 
   /// Whether an answer continues the log without a gap: it is from the same log, and skips no
@@ -91,7 +166,7 @@ final class Feed {
   }
 
   /// Takes the run, barrier, gaps and epoch from an answer. The caller reads the changes
-  /// afterwards, with [#advance].
+  /// afterwards, and then calls [#advance].
   ///
   /// @return whether the gaps of the log may have changed, so that [Coverage] must be computed
   ///   again
@@ -111,8 +186,19 @@ final class Feed {
       passed = 0;
       epoch = 0;
       open.clear();
+      known = answer.version();
+      catchUp =
+          catchUp == null || isCatchUp(answer) ? null : new CatchUp(catchUp.version, start, old);
+      nextOld = nextOld == NONE ? NONE : old;
+    } else if (isCatchUp(answer)) {
+      catchUp.isAnswered = true;
+      if (answer.excerpt().from() > catchUp.position) {
+        catchUp.position = answer.excerpt().from();
+        start = Math.max(start, catchUp.position);
+      }
     }
-    boolean isAtEnd = answer.first() + answer.changes().size() > answer.end();
+    generation = answer.generation();
+    boolean isAtEnd = answer.excerpt().to() >= answer.end();
     if (isAtEnd
         && answer.barrier() >= Math.max(firstBarrier, passed)
         && answer.barrier() <= awaited) {
@@ -159,16 +245,43 @@ final class Feed {
 
   /// The next question for the voter. It carries the awaited barrier until that is passed.
   Follow question() {
-    return new Follow(run, position, passed == awaited ? 0 : awaited);
+    if (canCatchUp()) {
+      catchUp = new CatchUp(interests.version(), Math.min(start, nextOld), nextOld);
+      nextOld = NONE;
+    }
+    var wanted =
+        new Wanted(
+            interests.generation(),
+            known,
+            catchUp == null ? known : catchUp.version,
+            catchUp == null ? List.of() : interests.entriesAfter(known),
+            generation == interests.generation()
+                ? Optional.empty()
+                : Optional.of(interests.entriesAfter(0)));
+    long from = catchUp == null ? position : Math.min(position, catchUp.position);
+    return new Follow(run, position, passed == awaited ? 0 : awaited, from, wanted);
   }
 
-  /// Moves the feed's position to a change.
+  /// Whether a change in an answer must be read now. It need not if it was read before, or if the
+  /// answer was not made for its key, and so may lack other changes of that key.
   ///
-  /// @return false if the change was read before, as happens when an answer is duplicated
-  boolean advance(long number) {
-    boolean isNew = number > position;
-    position = Math.max(position, number);
-    return isNew;
+  /// @param version the lowest version of the interests that contain its key
+  boolean isUnread(long number, long version, Changes answer) {
+    return version <= known
+        ? number > position
+        : version <= answer.version() && number > catchUp.position;
+  }
+
+  /// Moves behind the changes of an answer.
+  void advance(Changes answer) {
+    position = Math.max(position, answer.excerpt().to());
+    if (isCatchUp(answer)) {
+      catchUp.position = Math.max(catchUp.position, answer.excerpt().to());
+      if (catchUp.position >= position) {
+        known = catchUp.version;
+        catchUp = null;
+      }
+    }
   }
 
   /// Notes that this node has dropped a change from its memory. A watcher whose mark is before that
@@ -179,15 +292,29 @@ final class Feed {
     }
   }
 
-  /// Whether no watcher needs a change, because it was in the log before this node started to read
-  /// it, and lies before the marks of all resumed watchers.
+  /// Whether no watcher needs an unread change, because it was in the log before this node started
+  /// to read it for its key, and lies before the marks of all resumed watchers.
   boolean isOld(long number) {
-    return number <= old;
+    return number <= (number > position ? old : catchUp.old);
   }
 
   /// Notes that a resumed watcher relies on the changes after its mark, which may not be read yet.
-  void need(Mark mark) {
+  void need(Mark mark, WatchedKeys keys) {
     old = Math.min(old, mark.after());
+    if (!hasRead(keys)) {
+      catchUp.old = Math.min(catchUp.old, mark.after());
+    }
+  }
+
+  /// Whether the log has been read for an interest as far as for the earlier ones.
+  boolean hasRead(WatchedKeys keys) {
+    return interests.versionOf(keys) <= known;
+  }
+
+  /// Whether the voter has begun to answer for an interest, so that [#start] holds for it too.
+  private boolean isReading(WatchedKeys keys) {
+    return hasRead(keys)
+        || catchUp != null && catchUp.isAnswered && interests.versionOf(keys) <= catchUp.version;
   }
 
   /// Whether the voter has answered, and the log's history has been read.
@@ -206,10 +333,15 @@ final class Feed {
     return gaps.get(partition) || epoch < since;
   }
 
-  /// Whether this node knows every change in the log after a watcher's mark, and the watcher had no
-  /// gap before it. Gaps in single partitions are checked by [Coverage].
-  boolean goesOnFrom(Mark mark) {
-    return mark.isWhole() && contains(mark) && start <= mark.after();
+  /// Whether this node knows or is reading every change of a watcher's keys after its mark, and the
+  /// watcher had no gap before it. Gaps in single partitions are checked by [Coverage].
+  boolean goesOnFrom(Mark mark, WatchedKeys keys) {
+    return mark.isWhole() && contains(mark) && start <= mark.after() && isReading(keys);
+  }
+
+  /// Whether the log goes on from a watcher's mark, and no later change was read for its keys.
+  boolean isBefore(Mark mark, WatchedKeys keys) {
+    return goesOnFrom(mark, keys) && (hasRead(keys) ? position : catchUp.position) <= mark.after();
   }
 
   private boolean contains(Mark mark) {
@@ -218,9 +350,10 @@ final class Feed {
 
   /// Whether this node has yet to reach a watcher's mark. That is the case if the mark names a run
   /// of the voter that this node has not heard of, or a change in this log that is not decided
-  /// here.
-  boolean isBehind(Mark mark) {
-    return mark.isWhole() && run < mark.run() || goesOnFrom(mark) && decided() < mark.after();
+  /// here, or if the log has not been read for the watcher's keys.
+  boolean isBehind(Mark mark, WatchedKeys keys) {
+    return mark.isWhole() && (run < mark.run() || !hasRead(keys))
+        || goesOnFrom(mark, keys) && decided() < mark.after();
   }
 
   /// Translates a watcher's mark so that it can be compared with [Place]s, which name this log by
@@ -233,7 +366,12 @@ final class Feed {
 
   /// The highest number up to which no change of this log waits for a quorum.
   long decided() {
-    return open.isEmpty() ? position : Math.min(position, open.first() - 1);
+    return open.isEmpty() ? complete() : Math.min(complete(), open.first() - 1);
+  }
+
+  /// The highest number up to which all changes that watchers need have been read.
+  long complete() {
+    return Math.min(Math.min(position, nextOld), catchUp == null ? NONE : catchUp.old);
   }
 
   long run() {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The undecided changes: some voters have reported them, but not a quorum of the key's voters.
@@ -107,11 +108,12 @@ final class OpenChanges {
     OLD,
 
     /// An old change that got no quorum, most likely because the other logs do not reach back so
-    /// far. Rewriting all such keys would cost too much. The change does not hold back positions,
-    /// and is settled only if a watcher arrives that may have missed it.
+    /// far. Rewriting all such keys would cost too much. The change is settled only if a watcher
+    /// arrives that may have missed it.
     IGNORED,
 
-    /// A watcher may need this change. The key is rewritten until a quorum reports the same ballot.
+    /// A watcher may need this change, so it holds back positions. The key is rewritten until a
+    /// quorum reports the same ballot.
     NEW
   }
 
@@ -145,11 +147,7 @@ final class OpenChanges {
     }
 
     void become(State next, long nanos) {
-      if (next == State.IGNORED) {
-        reports.values().forEach(ReportedChange::close);
-      } else if (state == State.IGNORED) {
-        reports.values().forEach(ReportedChange::open);
-      }
+      reports.values().forEach(next == State.NEW ? ReportedChange::open : ReportedChange::close);
       state = next;
       dueNanos = nanos;
     }
@@ -212,7 +210,7 @@ final class OpenChanges {
     } else {
       ReportedChange first = new ReportedChange(feed, new Place(feed.log(), number), held, number);
       one.reports.put(feed.node, first);
-      if (one.state != State.IGNORED) {
+      if (one.state == State.NEW) {
         first.open();
       }
     }
@@ -329,11 +327,11 @@ final class OpenChanges {
       return feed.decided();
     }
     return of(keys)
-        .filter(one -> one.state != State.IGNORED)
+        .filter(one -> one.state == State.NEW)
         .flatMap(one -> Stream.ofNullable(one.reports.get(feed.node)))
         .filter(report -> report.place.run == feed.log())
         .mapToLong(report -> report.since - 1)
-        .reduce(feed.position(), Math::min);
+        .reduce(feed.complete(), Math::min);
   }
 
   /// The ignored keys whose change a resuming watcher may have missed: the change is in a log that
@@ -355,6 +353,17 @@ final class OpenChanges {
     if (open.get(key).state != State.NEW) {
       become(key, State.NEW, nowNanos);
     }
+  }
+
+  /// Does the same for the keys that a log has reported after a watcher's mark.
+  void resolveAfter(Feed feed, long mark, WatchedKeys keys, long nowNanos) {
+    of(keys)
+        .filter(
+            one ->
+                one.reports.get(feed.node) instanceof ReportedChange report
+                    && report.place.run == feed.log()
+                    && report.place.number > mark)
+        .forEach(one -> resolve(one.newest.key(), nowNanos));
   }
 
   /// Handles the keys whose reports are overdue: old changes become ignored, and the keys of new
@@ -411,10 +420,12 @@ final class OpenChanges {
     remove(one);
   }
 
-  void clear() {
-    open.clear();
-    ignored.clear();
-    unneeded.clear();
-    bytes = 0;
+  void removeIf(Predicate<Key> which) {
+    for (Open one : List.copyOf(open.values())) {
+      if (which.test(one.newest.key())) {
+        one.become(State.IGNORED, 0);
+        remove(one);
+      }
+    }
   }
 }

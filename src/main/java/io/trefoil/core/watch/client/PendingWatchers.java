@@ -14,10 +14,13 @@ import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The watchers that wait for their first event, [WatchEvent.Began]. This class decides whether a
 /// watcher *resumes* from its position and is sent what it has missed, or must *resync*: it is told
@@ -129,6 +132,13 @@ final class PendingWatchers {
     return wishes.isEmpty();
   }
 
+  /// The keys of all pending watchers.
+  Set<WatchedKeys> keys() {
+    return groups.keySet().stream()
+        .map(Wish::keys)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
   /// Adds a watcher, which fails if it has not started within the timeout.
   void add(long number, Wish wish, Duration timeout, long nowNanos) {
     wishes.put(number, wish);
@@ -162,7 +172,8 @@ final class PendingWatchers {
   void admit(Predicate<Feed> isHeard, WatchTurn turn) {
     sent = 0;
     for (Wish wish : List.copyOf(groups.keySet())) {
-      if (coverage.isQuorum(wish.keys(), isHeard.and(Feed::isCaughtUp))) {
+      Predicate<Feed> isRead = feed -> feed.isCaughtUp() && feed.hasRead(wish.keys());
+      if (coverage.isQuorum(wish.keys(), isHeard.and(isRead))) {
         wish.from().ifPresentOrElse(from -> goOn(wish, from, turn), () -> begin(wish, turn));
       }
     }
@@ -171,7 +182,8 @@ final class PendingWatchers {
   /// Decides about watchers with a position: they resume, resync, or keep waiting.
   private void goOn(Wish wish, WatchPosition from, WatchTurn turn) {
     WatchedKeys keys = wish.keys();
-    Predicate<Feed> hasPassed = feed -> feed.hasPassed(wish.barrier(), directory.epoch());
+    Predicate<Feed> hasPassed =
+        feed -> feed.hasPassed(wish.barrier(), directory.epoch()) && feed.hasRead(keys);
     if (!coverage.isQuorum(keys, hasPassed)) {
       return;
     }
@@ -181,7 +193,8 @@ final class PendingWatchers {
     // voter answers, its changes here cannot be compared with the mark, and would all look missed.
     if (!isWaitOver
         && origin.ahead().keySet().stream()
-            .anyMatch(node -> feeds.get(node).run() != 0 && !origin.whole().contains(node))) {
+            .map(feeds::get)
+            .anyMatch(feed -> feed.run() != 0 && feed.run() < from.marks().get(feed.node).run())) {
       return;
     }
     // A majority of usable logs has passed the barrier, so nothing was missed. Resume as soon as it
@@ -246,10 +259,12 @@ final class PendingWatchers {
     // Too few logs show these old changes to tell whether they took effect. Have the keys
     // rewritten; the results reach the watchers as ordinary changes.
     ignored.forEach(key -> open.resolve(key, turn.nanos()));
-    origin.whole().forEach(node -> feeds.get(node).need(from.marks().get(node)));
+    origin.whole().forEach(node -> feeds.get(node).need(from.marks().get(node), wish.keys()));
     sent += missed.size();
     // A client that polls may never be here at a periodic check, so it is renewed now.
-    Origin next = renewal.isDone() && origin.ahead().isEmpty() ? coverage.complete() : origin;
+    boolean isRenewed =
+        renewal.isDone() && origin.ahead().isEmpty() && coverage.isRead(wish.keys());
+    Origin next = isRenewed ? coverage.complete() : origin;
     List<Long> numbers = enter(wish, next);
     String position = watchers.position(wish.keys(), next);
     // The watchers keep their old position until they have received the changes that they missed.

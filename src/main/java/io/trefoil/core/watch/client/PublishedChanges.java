@@ -65,6 +65,10 @@ final class PublishedChanges {
         : !isLater(held, known.held());
   }
 
+  boolean contains(Key key) {
+    return latest.containsKey(key);
+  }
+
   /// The report with the later version. Of two with the same version, the deleted one is later: it
   /// is the expiry of that value.
   static HeldKey laterWrite(HeldKey one, HeldKey other) {

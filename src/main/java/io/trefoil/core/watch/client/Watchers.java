@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -23,10 +23,6 @@ final class Watchers {
 
   private final Map<Long, Watcher> all = new LinkedHashMap<>();
   private final Map<WatchedKeys, Map<Origin, Set<Long>>> groups = new LinkedHashMap<>();
-
-  /// How many watched prefixes there are of each length. To find the watchers of a key, only the
-  /// key's prefixes of these lengths are looked up, however many watchers there are.
-  private final Map<Integer, Integer> lengths = new TreeMap<>();
 
   /// The changes that [#tell] will send: the latest one of each key.
   private final Map<WatchedKeys, Map<Key, KeyChange>> events = new LinkedHashMap<>();
@@ -69,11 +65,18 @@ final class Watchers {
     return all.isEmpty();
   }
 
+  /// Whether some watcher has exactly these keys.
+  boolean contains(WatchedKeys keys) {
+    return groups.containsKey(keys);
+  }
+
+  /// The keys of a watcher, if it is running.
+  Optional<WatchedKeys> keysOf(long number) {
+    return Optional.ofNullable(all.get(number)).map(Watcher::keys);
+  }
+
   void add(long number, WatchedKeys keys, Origin origin) {
     all.put(number, new Watcher(keys, origin));
-    if (!groups.containsKey(keys) && keys instanceof WatchedKeys.WithPrefix(String prefix)) {
-      lengths.merge(prefix.length(), 1, Integer::sum);
-    }
     groups
         .computeIfAbsent(keys, _ -> new LinkedHashMap<>())
         .computeIfAbsent(origin, _ -> new LinkedHashSet<>())
@@ -95,9 +98,6 @@ final class Watchers {
     if (origins.isEmpty()) {
       groups.remove(keys);
       events.remove(keys);
-      if (keys instanceof WatchedKeys.WithPrefix(String prefix)) {
-        lengths.computeIfPresent(prefix.length(), (_, count) -> count == 1 ? null : count - 1);
-      }
     }
   }
 
@@ -126,20 +126,13 @@ final class Watchers {
 
   /// Queues a change for all watchers of its key, until [#tell]. It replaces a queued change of the
   /// same key.
-  void add(KeyChange change) {
-    Key key = change.key();
-    note(new WatchedKeys.One(key), change);
-    for (int length : lengths.keySet()) {
-      if (length > key.text().length()) {
-        break;
+  ///
+  /// @param interests those that contain the key
+  void add(KeyChange change, List<WatchedKeys> interests) {
+    for (WatchedKeys keys : interests) {
+      if (groups.containsKey(keys)) {
+        events.computeIfAbsent(keys, _ -> new LinkedHashMap<>()).put(change.key(), change);
       }
-      note(new WatchedKeys.WithPrefix(key.text().substring(0, length)), change);
-    }
-  }
-
-  private void note(WatchedKeys keys, KeyChange change) {
-    if (groups.containsKey(keys) && keys.contains(change.key())) {
-      events.computeIfAbsent(keys, _ -> new LinkedHashMap<>()).put(change.key(), change);
     }
   }
 

@@ -8,7 +8,7 @@ import io.trefoil.core.model.Key;
 public record WatchMemory(long bytes) {
 
   /// The limits of a node with much memory, and of one in the simulator. More would not help: the
-  /// log then holds as many changes as its ring on disk.
+  /// log then holds as many changes as a log may have.
   public static final WatchMemory LARGEST = new WatchMemory(80L << 20);
 
   /// The memory for one change in a log, with a short key.

@@ -1,10 +1,14 @@
 package io.trefoil.core.watch.server;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.WatchMemory;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The latest changes of this node's registers, numbered from 1. The log is bounded by count and by
 /// bytes, and drops its oldest changes first.
@@ -21,8 +25,12 @@ final class ChangeLog {
 
   private final long maxBytes;
 
-  /// A ring buffer: change number n is at index n modulo the length.
+  /// A ring buffer: change number n is at index n modulo the length, a power of two.
   private HeldKey[] changes = new HeldKey[FIRST_CAPACITY];
+
+  /// The hash code of each change's key. Each waiter for a lock makes the node look through the
+  /// whole log for one key, which takes a millisecond if it has to load every key.
+  private int[] hashes = new int[FIRST_CAPACITY];
 
   private long first;
   private long end;
@@ -55,16 +63,22 @@ final class ChangeLog {
       resize(most);
     }
     end++;
-    changes[place(end)] = change;
+    put(end, change);
     bytes += bytesOf(change);
   }
 
   private void resize(int length) {
     HeldKey[] before = changes;
     changes = new HeldKey[length];
+    hashes = new int[length];
     for (long number = first; number <= end; number++) {
-      changes[place(number)] = before[(int) (number % before.length)];
+      put(number, before[(int) (number % before.length)]);
     }
+  }
+
+  private void put(long number, HeldKey change) {
+    changes[place(number)] = change;
+    hashes[place(number)] = change.key().hashCode();
   }
 
   private int size() {
@@ -72,7 +86,7 @@ final class ChangeLog {
   }
 
   private int place(long number) {
-    return (int) (number % changes.length);
+    return (int) number & changes.length - 1;
   }
 
   private static long bytesOf(HeldKey change) {
@@ -89,16 +103,26 @@ final class ChangeLog {
     return end;
   }
 
-  /// Consecutive changes, the oldest first.
+  /// The wanted changes from a number to the end of the log, or as far as `most` changes reach.
   ///
-  /// @param from the number of the first change; at least [#first]
-  /// @param most the maximum number of changes
-  List<HeldKey> from(long from, int most) {
-    int count = Math.clamp(end - from + 1, 0, most);
-    List<HeldKey> some = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      some.add(changes[place(from + i)]);
+  /// @param from the changes after this number are looked at, as far as the log still has them
+  /// @param after up to this number `earlier` selects the changes, and after it `later`
+  Excerpt excerpt(long from, long after, KeyFilter earlier, Predicate<Key> later, int most) {
+    long start = Math.clamp(from, first - 1, end);
+    List<Long> numbers = new ArrayList<>();
+    List<HeldKey> wanted = new ArrayList<>();
+    long laterBytes = 0;
+    long number = start;
+    while (number < end && wanted.size() < most) {
+      HeldKey change = changes[place(++number)];
+      laterBytes += number > after ? bytesOf(change) : 0;
+      if (number > after
+          ? later.test(change.key())
+          : earlier.mayPass(hashes[place(number)]) && earlier.passes(change.key())) {
+        numbers.add(number);
+        wanted.add(change);
+      }
     }
-    return some;
+    return new Excerpt(start, number, numbers, wanted, laterBytes);
   }
 }

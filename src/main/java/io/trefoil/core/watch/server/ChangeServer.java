@@ -5,21 +5,27 @@ import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.register.protocol.ChangeRecorder;
+import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm.AnswerDue;
+import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
+import io.trefoil.core.watch.protocol.WatchMessage.Wanted;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
-/// Sends this node's changes to the nodes that follow its log. A [Follow] is a long poll: the
-/// server holds it back for a moment, so that one answer carries many changes.
+/// Sends this node's changes to the nodes that follow its log, and to each only those that pass its
+/// filter. A [Follow] is a long poll: the server holds it back for a moment, so that one answer
+/// carries many changes.
 public final class ChangeServer {
 
   /// How long an answer is held back after a change, to collect further changes.
@@ -32,9 +38,16 @@ public final class ChangeServer {
   /// The maximum number of changes in one answer.
   private static final int MAX_CHANGES = 1_000;
 
-  /// How many followers may wait, which is more than a cluster has nodes. Further questions are
+  /// How many followers there may be, which is more than a cluster has nodes. Further questions are
   /// dropped, and their senders repeat them.
-  private static final int MAX_WAITING = 1_000;
+  private static final int MAX_FOLLOWERS = 1_000;
+
+  /// A follower also gets an answer when this share of the log has passed it by. Its watchers could
+  /// otherwise not resume, because their positions would fall behind the oldest change.
+  private static final int PASSED_SHARE = 8;
+
+  /// How long a follower's filter is kept after its last question.
+  private static final Duration FILTER_KEPT = Duration.ofSeconds(10);
 
   /// How long after the last question the log keeps its full length, and stays on disk.
   private static final Duration FOLLOWED = Duration.ofMinutes(2);
@@ -45,12 +58,28 @@ public final class ChangeServer {
   private final ReplicaStatus replicas;
   private final LongSupplier epoch;
   private final LogKeeper keeper;
-  private final Map<Peer, Follow> waiting = new LinkedHashMap<>();
+  private final long maxPassedBytes;
+  private final Map<Peer, Follower> followers = new LinkedHashMap<>();
+
+  private static final class Follower {
+    final FollowerFilter filter = new FollowerFilter();
+
+    /// Its question, if that waits for an answer.
+    Optional<Follow> waiting = Optional.empty();
+
+    long askedNanos;
+
+    /// The memory of the changes since those that it has read.
+    long passedBytes;
+
+    /// Whether it is answered at the next alarm.
+    boolean isUrgent;
+  }
 
   /// When the last question came; long ago if there was none.
   private long askedNanos = -FOLLOWED.toNanos();
 
-  /// When all waiting questions are answered; `Long.MAX_VALUE` if no alarm is set.
+  /// When the next waiting questions are answered; `Long.MAX_VALUE` if no alarm is set.
   private long dueNanos = Long.MAX_VALUE;
 
   /// The last result of [ReplicaStatus#settledUntilNanos], and until when it is reused.
@@ -63,6 +92,7 @@ public final class ChangeServer {
     this.epoch = epoch;
     this.replicas = replicas;
     this.keeper = new LogKeeper(settings, replicas);
+    this.maxPassedBytes = settings.memory().log() / PASSED_SHARE;
   }
 
   /// Numbers the changes when their writes begin. Each must later be passed to [#changed].
@@ -90,38 +120,79 @@ public final class ChangeServer {
     keeper.store(keeper.isStored() && keeper.gaps().isEmpty(), turn);
   }
 
-  /// Logs a change that is on disk, and schedules the answer to the waiting followers.
+  /// Logs a change that is on disk, and schedules the answer to the followers that want it.
   ///
   /// @param isMissed whether it was copied into a replica that is not complete
   public void changed(HeldKey change, boolean isMissed, WatchTurn turn) {
     boolean isFollowed = turn.nanos() - askedNanos < FOLLOWED.toNanos();
     keeper.store(keeper.isStored() && isFollowed, turn);
     keeper.add(change, isMissed, isFollowed, turn);
-    if (!waiting.isEmpty()) {
-      answerWithin(GATHER, turn);
+    for (Follower follower : followers.values()) {
+      if (follower.waiting.isPresent() && !follower.isUrgent) {
+        follower.passedBytes += WatchMemory.bytesOf(change.key());
+        schedule(follower, follower.filter.passes(change.key()), turn);
+      }
     }
   }
 
   /// Handles a follower's question. It is answered at once if the follower does not know this log
-  /// yet, if a full answer is ready, or if it carries a barrier. Otherwise it waits.
+  /// yet, if it wants further keys, if a full answer is ready, or if it carries a barrier.
+  /// Otherwise it waits.
   public void asked(Peer from, Follow question, WatchTurn turn) {
     askedNanos = turn.nanos();
-    long behind = keeper.log().end() - question.after();
-    if (question.run() != keeper.run() || behind >= MAX_CHANGES || question.barrier() != 0) {
-      waiting.remove(from);
-      answer(from, question, turn);
-    } else if (waiting.size() < MAX_WAITING || waiting.containsKey(from)) {
-      waiting.put(from, question);
-      answerWithin(behind > 0 ? GATHER : SILENCE, turn);
+    if (!followers.containsKey(from)) {
+      forgetAbsent(turn);
+      if (followers.size() >= MAX_FOLLOWERS) {
+        return;
+      }
+    }
+    Follower follower = followers.computeIfAbsent(from, _ -> new Follower());
+    Wanted wanted = question.wanted();
+    follower.askedNanos = askedNanos;
+    follower.waiting = Optional.of(question);
+    follower.filter.update(wanted);
+    Excerpt excerpt = excerpt(follower, question);
+    if (question.run() != keeper.run()
+        || wanted.version() != wanted.known()
+        || excerpt.changes().size() == MAX_CHANGES
+        || question.barrier() != 0) {
+      answer(from, follower, excerpt, turn);
+    } else {
+      follower.passedBytes = excerpt.bytes();
+      schedule(follower, !excerpt.changes().isEmpty(), turn);
     }
   }
 
-  /// Answers all waiting questions, with or without changes.
+  private void schedule(Follower follower, boolean hasChanges, WatchTurn turn) {
+    follower.isUrgent = hasChanges || follower.passedBytes >= maxPassedBytes;
+    Duration waited = Duration.ofNanos(turn.nanos() - follower.askedNanos);
+    answerWithin(follower.isUrgent ? GATHER : SILENCE.minus(waited), turn);
+  }
+
+  private void forgetAbsent(WatchTurn turn) {
+    followers
+        .values()
+        .removeIf(
+            each ->
+                each.waiting.isEmpty() && turn.nanos() - each.askedNanos > FILTER_KEPT.toNanos());
+  }
+
+  /// Answers the waiting questions that have changes, or have waited long enough.
   public void answerDue(WatchTurn turn) {
     dueNanos = Long.MAX_VALUE;
-    Map<Peer, Follow> now = new LinkedHashMap<>(waiting);
-    waiting.clear();
-    now.forEach((from, question) -> answer(from, question, turn));
+    forgetAbsent(turn);
+    followers.forEach(
+        (from, follower) -> {
+          if (follower.waiting.isEmpty()) {
+            return;
+          }
+          if (follower.isUrgent
+              || turn.nanos() - follower.askedNanos >= SILENCE.minus(GATHER).toNanos()) {
+            answer(from, follower, excerpt(follower, follower.waiting.get()), turn);
+          } else {
+            schedule(follower, false, turn);
+          }
+        });
   }
 
   private void answerWithin(Duration time, WatchTurn turn) {
@@ -132,20 +203,38 @@ public final class ChangeServer {
     }
   }
 
-  private void answer(Peer from, Follow question, WatchTurn turn) {
+  private boolean goesOn(Follow question) {
+    return question.run() == keeper.run()
+        || EarlierRun.isContinued(keeper.earlier(), question.run(), question.after());
+  }
+
+  private Excerpt excerpt(Follower follower, Follow question) {
+    boolean goesOn = goesOn(question);
+    return keeper
+        .log()
+        .excerpt(
+            goesOn ? question.from() : 0,
+            goesOn ? question.after() : 0,
+            new KeyFilter().add(question.wanted().added()),
+            follower.filter::passes,
+            MAX_CHANGES);
+  }
+
+  private void answer(Peer from, Follower follower, Excerpt excerpt, WatchTurn turn) {
+    Follow question = follower.waiting.orElseThrow();
+    follower.waiting = Optional.empty();
     ChangeLog log = keeper.log();
     List<Integer> gaps = keeper.gaps();
     keeper.store(gaps.isEmpty(), turn);
     boolean isSameRun = question.run() == keeper.run();
-    boolean goesOn =
-        isSameRun || EarlierRun.isContinued(keeper.earlier(), question.run(), question.after());
-    long next = goesOn ? Math.max(question.after() + 1, log.first()) : log.first();
     turn.send(
         from,
         new Changes(
             keeper.run(),
-            next,
-            log.from(next, MAX_CHANGES),
+            goesOn(question) ? Math.max(question.after() + 1, log.first()) : log.first(),
+            excerpt,
+            follower.filter.generation(),
+            question.wanted().version(),
             log.end(),
             gaps,
             epoch.getAsLong(),

@@ -8,6 +8,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.WatchMemory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,13 @@ class ChangeLogTest {
   @Test
   void changesAreNumberedFromOneAndReadFromAnyPlace() {
     assertEquals(0, log.end());
-    assertEquals(List.of(), log.from(1, 10));
+    assertEquals(List.of(), from(1, 10));
     for (int i = 1; i <= 1_000; i++) {
       log.add(change(i, "k"), true);
     }
-    assertEquals(List.of(change(1, "k"), change(2, "k")), log.from(1, 2));
-    assertEquals(List.of(change(999, "k"), change(1_000, "k")), log.from(999, 10));
-    assertEquals(List.of(), log.from(1_001, 10));
+    assertEquals(List.of(change(1, "k"), change(2, "k")), from(1, 2));
+    assertEquals(List.of(change(999, "k"), change(1_000, "k")), from(999, 10));
+    assertEquals(List.of(), from(1_001, 10));
   }
 
   @Test
@@ -34,7 +35,7 @@ class ChangeLogTest {
       log.add(change(i, "k"), true);
     }
     assertEquals(11, log.first());
-    assertEquals(List.of(change(11, "k")), log.from(11, 1));
+    assertEquals(List.of(change(11, "k")), from(11, 1));
     assertEquals(ChangeLog.MAX_CHANGES + 10, log.end());
   }
 
@@ -54,9 +55,13 @@ class ChangeLogTest {
       log.add(change(i, "k"), i <= 5_000);
     }
     assertEquals(10_000 - ChangeLog.FEW + 1, log.first());
-    assertEquals(List.of(change(10_000, "k")), log.from(10_000, 5));
+    assertEquals(List.of(change(10_000, "k")), from(10_000, 5));
     log.add(change(10_001, "k"), true);
-    assertEquals(ChangeLog.FEW + 1, log.from(log.first(), 5_000).size());
+    assertEquals(ChangeLog.FEW + 1, from(log.first(), 5_000).size());
+  }
+
+  private List<HeldKey> from(long first, int most) {
+    return log.excerpt(first - 1, first - 1, new KeyFilter(), _ -> true, most).changes();
   }
 
   private static HeldKey change(int number, String key) {

@@ -24,6 +24,7 @@ import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
+import io.trefoil.core.watch.protocol.WatchMessage.Wanted;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class ChangeServerTest {
 
   private static final long RUN = 7;
+  private static final Wanted UNFILTERED = new Wanted(1, 1, 1, List.of(), Optional.empty());
 
   private final List<Effect<WatchMessage, WatchAlarm, LogHead>> effects = new ArrayList<>();
   private final FakeReplicas replicas = new FakeReplicas();
@@ -51,8 +53,9 @@ class ChangeServerTest {
   @Test
   void tooManyQuestionsAreDropped() {
     for (int node = 1; node <= 2_000; node++) {
-      server.asked(peer(node), new Follow(RUN, 0, 0), turn);
+      server.asked(peer(node), new Follow(RUN, 0, 0, 0, UNFILTERED), turn);
     }
+    write(1, false);
     effects.clear();
 
     server.answerDue(turn);
@@ -93,7 +96,7 @@ class ChangeServerTest {
     write(13, false);
     write(14, false);
 
-    assertEquals(List.of(change(12), change(13), change(14)), ask(5, 11).changes());
+    assertEquals(List.of(change(12), change(13), change(14)), ask(5, 11).excerpt().changes());
     assertEquals(11, ask(5, 13).first());
   }
 
@@ -130,7 +133,7 @@ class ChangeServerTest {
   }
 
   private Changes ask(long run, long after) {
-    server.asked(peer(1), new Follow(run, after, 1), turn);
+    server.asked(peer(1), new Follow(run, after, 1, after, UNFILTERED), turn);
     return (Changes) ((Effect.Send<?, ?, ?>) effects.getLast()).message();
   }
 

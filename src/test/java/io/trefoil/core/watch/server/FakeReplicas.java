@@ -11,6 +11,9 @@ public final class FakeReplicas implements ReplicaStatus {
 
   final List<Integer> incomplete = new ArrayList<>();
 
+  /// Whether all that the node has accepted is on all voters.
+  public boolean isSettled;
+
   @Override
   public List<Integer> neverComplete() {
     return incomplete;
@@ -28,6 +31,6 @@ public final class FakeReplicas implements ReplicaStatus {
 
   @Override
   public OptionalLong settledUntilNanos(Now now) {
-    return OptionalLong.empty();
+    return isSettled ? OptionalLong.of(now.nanos()) : OptionalLong.empty();
   }
 }
