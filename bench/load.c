@@ -49,7 +49,7 @@ typedef struct { char cause[64]; long operations; } Failures;
 
 static const char *const SUCCESS = NULL, REFUSED[] = "refused", UNKNOWN[] = "unknown";
 
-static char **arguments, *prefix, *routes, pool[POOL_BYTES];
+static char **arguments, *prefix, *routes, *header, pool[POOL_BYTES];
 static long keys, value_bytes, reads, pipeline, batch, fill, zipf, add, once, transfer, send_buffer;
 static long clients, sessions, sequence_number;
 static long filled, busy, done, failed, latencies[BUCKETS];
@@ -201,6 +201,7 @@ static void http_ask(Connection *c) {
   print(&c->out, " HTTP/1.1\r\nHost: 127.0.0.1\r\n");
   if (c->writes && once) print(&c->out, "Idempotency-Key: %08lx%08lx\r\n", lrand48(), lrand48());
   if (c->writes && sessions) http_session_header(c);
+  if (*header) print(&c->out, "%s\r\n", header);
   if (c->writes) print(&c->out, "Content-Type: application/octet-stream\r\nContent-Length: %ld\r\n", size);
   append(&c->out, "\r\n", 2);
   c->body = (struct iovec){value(), size};
@@ -504,7 +505,7 @@ static void configure(void) {
   transfer = number("transfer");
   if (transfer && (keys < 2 || fill || protocol.ask == resp_ask))
     errx(2, "transfers need at least two keys, fill=0, and http or grpc");
-  sessions = number("sessions"), routes = text("routes");
+  sessions = number("sessions"), routes = text("routes"), header = text("header");
   // A run sends less than one write a microsecond, so the next run begins above this run's last number.
   sequence_number = number("microseconds");
   if (*routes && (fill || strlen(routes) != keys)) errx(2, "routes need fill=0, and one digit for each key");

@@ -35,6 +35,7 @@ class Load(NamedTuple):
     once: bool = False  # a write has an Idempotency-Key; etcd gets a plain put
     sessions: int = 0  # instead of 'once': so many Java clients share the connections, and single writes use their sessions
     routes: str = ""  # a digit for each key, up to 100,000: the only node that is asked for the key
+    header: str = ""  # one more header of single HTTP requests, such as "Trefoil-TTL: 30m"
     pipeline: int = 1  # commands that are sent together, with the Redis protocol; each chooses its own key
     batch: int = 1  # above 1, each HTTP request is a batch of so many writes; each chooses its own key
     protocol: str = ""  # http, resp or grpc; by default the cluster's own

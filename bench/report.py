@@ -16,7 +16,7 @@ OTHERS = ("etcd", "Valkey")
 
 # How run.py prints a result. Each line has those of its figures that were measured.
 LINES = (
-    {"seconds": "{:.1f} s", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
+    {"seconds": "{:.1f} s", "median_ms": "{:.1f} ms", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
      "whole_rate": "{:,.1f} whole batches/s"},
     {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow"},
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
@@ -54,6 +54,8 @@ def overview(title, rows):
     def cell(figures):
         if title == "retries":
             return "".join(phrases({name: value for name, value in figures.items() if name.startswith("cpu_us")}))
+        if title in ("features", "growth"):
+            return "".join(phrases({name: value for name, value in figures.items() if name.startswith(("rate", "median"))}))
         if "slow_share" in figures:
             return "{seconds:.0f} s; {failed:,} failed, {slow_share:.1%} slow".format(**figures)
         return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
@@ -93,7 +95,7 @@ def charts(title, rows):
             for (label, row), axes in zip(rows.items(), panels):
                 draw_timeline(label, row, axes)
         yield f"![The slowest request of each second during restarts; the table has the figures](benchmarks-{title}.svg)"
-    elif compared := {label: row for label, row in rows.items() if "etcd" in row}:
+    elif compared := {label: row for label, row in rows.items() if "rate" in row.get("etcd", {})}:
         with chart(title, height=1.2 + 0.35 * len(compared)) as axes:
             draw_ratios(compared, axes)
         yield f"![Throughput as a multiple of etcd's; the table has the figures](benchmarks-{title}.svg)"
