@@ -142,9 +142,7 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
-  /// that one. If the batch is here already, its coordinator is told to keep waiting. But not while
-  /// the round waits for this node's disk alone: that may have stalled, and the coordinator takes
-  /// the next proposer if this one stays silent.
+  /// that one. If the batch is here already, its coordinator is told to keep waiting.
   void add(Submission submission, RegisterTurn turn) {
     Check.that(state != State.RETIRED, "a retired queue gets no work");
     if (isStuckFor(submission, turn)) {
@@ -153,12 +151,9 @@ final class KeyQueue implements SlowLane.Waiter {
     }
     Submission before = batches.get(submission.sender());
     if (before != null && before.batch().number() >= submission.batch().number()) {
-      if (state != State.RUNNING || !attempt.waitsForOwnDisk()) {
-        boolean isPostponed = lane.isInLine() || waitsForLock;
-        turn.send(
-            submission.coordinator(),
-            new Delayed(submission.batch().number(), delayMillis(), isPostponed));
-      }
+      turn.send(
+          submission.coordinator(),
+          new Delayed(submission.batch().number(), delayMillis(), lane.isInLine() || waitsForLock));
       return;
     }
     batches.put(submission.sender(), submission);
@@ -381,7 +376,6 @@ final class KeyQueue implements SlowLane.Waiter {
     private Optional<PaxosRound> round = Optional.empty();
     private long heldBytes;
     private int storedBytes;
-    private boolean isLoading;
 
     /// Whether the lane has allowed this round long programs. A round that has to prepare after all
     /// evaluates again, and must not have used up its slot for a result that it threw away.
@@ -396,10 +390,6 @@ final class KeyQueue implements SlowLane.Waiter {
     int valueBytes() {
       int proposedBytes = round.flatMap(PaxosRound::proposal).map(Proposal::payloadBytes).orElse(0);
       return Math.max(storedBytes, proposedBytes);
-    }
-
-    boolean waitsForOwnDisk() {
-      return isLoading && round.isEmpty();
     }
 
     void read(RegisterTurn turn) {
@@ -427,7 +417,6 @@ final class KeyQueue implements SlowLane.Waiter {
         return;
       }
       long epoch = context.trips().voters(partition).epoch();
-      isLoading = true;
       context.replica().latest(new KeyLocation(key, partition, epoch), this::loaded, turn);
     }
 
