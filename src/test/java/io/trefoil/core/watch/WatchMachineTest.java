@@ -445,6 +445,20 @@ class WatchMachineTest extends WatchFixture {
     assertEquals(List.of("a"), toldKeys());
   }
 
+  /// Only node 2 had the record when the watcher listed the keys, and its node had not heard of
+  /// node 3. Found by seed 19009 of [WatchRunsTest].
+  @Test
+  void aChangeWhoseQuorumNeedsALogWithoutAMarkIsTold() {
+    watch(1, Optional.of("1.0000000000000001-1-0.0000000000000002-1-1"));
+    answer(1, 1, 1, List.of());
+    answer(2, 1, 1, List.of(change("a", 1)));
+    answer(3, 1, 1, List.of(change("a", 1)));
+    answer(1, 1, 1, List.of(change("a", 1)));
+
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of("a"), toldKeys());
+  }
+
   /// The log of node 3 always comes last, so the other two are the quorum.
   @Test
   void aWatcherThatMissedAForgottenChangeResyncs() {
