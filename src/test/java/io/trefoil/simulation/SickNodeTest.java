@@ -36,18 +36,21 @@ class SickNodeTest {
     }
   }
 
-  /// Its disk stalls before it has asked any other voter. The coordinator passes it over after two
-  /// timeouts of 100 ms, like a dead one. After slow answers, each timeout would be far longer.
+  /// Its disk stalls before it has asked any other voter. The coordinator must not wait for six
+  /// timeouts of 100 ms. After slow answers, each timeout would be far longer.
   @Test
   void aProposerThatCannotReadTheKeyIsPassedOver() {
     Cluster cluster = Cluster.ready(WorldSettings.of(1, 3).with(SYNC));
     var key = new Key("new");
     int proposer = cluster.replicas(key).getFirst();
+    for (int known = 0; known < 20; known++) {
+      cluster.ask(proposer, Cluster.put(new Key("k" + known), "v", new Condition.Always()));
+    }
     cluster.world.apply(new Fault.SlowDisk(proposer, 1_000_000));
     List<Optional<Outcome>> answers = new ArrayList<>();
 
     cluster.begin((proposer + 1) % 3, Cluster.put(key, "v", new Condition.Always()), answers);
-    cluster.run(Duration.ofMillis(350));
+    cluster.run(Duration.ofMillis(500));
 
     assertEquals(1, answers.size());
     assertInstanceOf(Outcome.Done.class, answers.getFirst().orElseThrow());

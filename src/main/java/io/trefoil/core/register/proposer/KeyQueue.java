@@ -142,15 +142,22 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
-  /// that one. If the batch is here already, its coordinator is told to keep waiting.
+  /// that one. If the batch is here already, its coordinator is told to keep waiting, unless this
+  /// proposer is stuck. A step of a transaction is then declined at once. Each step would otherwise
+  /// wait here anew, while its transaction holds locks.
   void add(Submission submission, RegisterTurn turn) {
     Check.that(state != State.RETIRED, "a retired queue gets no work");
-    if (isStuckFor(submission, turn)) {
+    Submission before = batches.get(submission.sender());
+    boolean isRepeated = before != null && before.batch().number() >= submission.batch().number();
+    if ((isRepeated || submission.batch().lane() != Lane.ORDINARY)
+        && isStuckFor(submission, turn)) {
       turn.send(submission.coordinator(), new Declined(submission.batch().number(), 0, 0));
       return;
     }
-    Submission before = batches.get(submission.sender());
-    if (before != null && before.batch().number() >= submission.batch().number()) {
+    if (isRepeated && state == State.RUNNING && attempt.isLoading) {
+      return; // The disk may have stalled. If we stay silent, the next proposer is asked.
+    }
+    if (isRepeated) {
       turn.send(
           submission.coordinator(),
           new Delayed(submission.batch().number(), delayMillis(), lane.isInLine() || waitsForLock));
@@ -163,13 +170,10 @@ final class KeyQueue implements SlowLane.Waiter {
     proceed(turn);
   }
 
-  /// Whether another node's step of a transaction should go to the next proposer, because the
-  /// running round is long overdue. That happens if this node's streams are blocked. Each step
-  /// would otherwise wait here anew, while its transaction holds locks.
-  private boolean isStuckFor(Submission step, RegisterTurn turn) {
-    if (state != State.RUNNING
-        || step.batch().lane() == Lane.ORDINARY
-        || step.coordinator().id().equals(context.self())) {
+  /// Whether another node's batch should go to the next proposer, because the running round is long
+  /// overdue. That happens if this node's streams are blocked, or its disk has stalled.
+  private boolean isStuckFor(Submission submission, RegisterTurn turn) {
+    if (state != State.RUNNING || submission.coordinator().id().equals(context.self())) {
       return false;
     }
     RoundTrips trips = context.trips();
@@ -376,6 +380,7 @@ final class KeyQueue implements SlowLane.Waiter {
     private Optional<PaxosRound> round = Optional.empty();
     private long heldBytes;
     private int storedBytes;
+    private boolean isLoading;
 
     /// Whether the lane has allowed this round long programs. A round that has to prepare after all
     /// evaluates again, and must not have used up its slot for a result that it threw away.
@@ -417,10 +422,12 @@ final class KeyQueue implements SlowLane.Waiter {
         return;
       }
       long epoch = context.trips().voters(partition).epoch();
+      isLoading = true;
       context.replica().latest(new KeyLocation(key, partition, epoch), this::loaded, turn);
     }
 
     private void loaded(Register own, RegisterTurn turn) {
+      isLoading = false;
       if (shared.valueMemory().isUsedUp()) {
         failed(new Outcome.Reason.Overloaded(), true, turn);
         return;
