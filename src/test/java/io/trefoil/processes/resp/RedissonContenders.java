@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.redisson.api.RLock;
@@ -23,6 +24,10 @@ final class RedissonContenders implements AutoCloseable {
 
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// A call that was under way when its node was killed may end only at Redisson's own timeout,
+  /// which is as long as the test waits.
+  private static final Duration PATIENCE = LEASE.multipliedBy(6);
 
   /// A time in which the client at a node had the lock, and its lease was certainly running.
   private record Hold(int node, long fromNanos, long toNanos) {}
@@ -66,7 +71,7 @@ final class RedissonContenders implements AutoCloseable {
     while (true) {
       try {
         hold(node, lock, owners.incrementAndGet());
-      } catch (ExecutionException failure) {
+      } catch (ExecutionException | TimeoutException failure) {
         // The node is down or the lease is over. A lock that is left behind expires.
         System.out.println("the client at node " + node + ": " + failure.getMessage());
       }
@@ -75,9 +80,9 @@ final class RedissonContenders implements AutoCloseable {
   }
 
   private void hold(int node, RLock lock, long owner)
-      throws ExecutionException, InterruptedException {
+      throws ExecutionException, InterruptedException, TimeoutException {
     long earliestExpiry = System.nanoTime() + LEASE.toNanos();
-    lock.lockAsync(LEASE.toNanos(), NANOSECONDS, owner).get();
+    lock.lockAsync(LEASE.toNanos(), NANOSECONDS, owner).get(PATIENCE.toNanos(), NANOSECONDS);
     long from = System.nanoTime();
     Thread.sleep(PAUSE);
     // The cluster's time is not exactly that of this process.
@@ -85,7 +90,7 @@ final class RedissonContenders implements AutoCloseable {
     if (from < to) {
       holds.add(new Hold(node, from, to));
     }
-    lock.unlockAsync(owner).get();
+    lock.unlockAsync(owner).get(PATIENCE.toNanos(), NANOSECONDS);
   }
 
   @Override
