@@ -95,6 +95,10 @@ class EventStreamTest extends StandIns implements WatchListener {
   void closingTheClientEndsItsWatchesWithoutAnError() throws InterruptedException {
     Trefoil store = client(node(Reply.begun(BEGIN)));
     Watch watch = store.watch("k", this);
+    // A closed watch calls no listener, and onBegin may still be on its way.
+    while (told.isEmpty()) {
+      Thread.onSpinWait();
+    }
     store.close();
     watch.await();
     assertEquals(List.of("begin"), told);
