@@ -222,6 +222,8 @@ final class PendingWatchers {
     Map<NodeId, Mark> marks = new LinkedHashMap<>(from.marks());
     marks.replaceAll(
         (node, mark) -> feeds.containsKey(node) ? feeds.get(node).comparable(mark) : mark);
+    // The watcher has passed nothing in the log of a voter that its node had not heard of.
+    feeds.forEach((node, feed) -> marks.putIfAbsent(node, new Mark(feed.log(), 0, false)));
     return new WatchPosition(from.epoch(), from.joined(), marks);
   }
 

@@ -175,7 +175,7 @@ final class PublishedChanges {
   /// because sending a change twice is allowed. Two things must hold:
   /// - The watcher's marks have passed all reports of the change, or most of them and a quorum.
   ///   Otherwise the previous node may have ignored the change for lack of a quorum, or sent an
-  ///   older change of the key after it. A report in a log without a mark has not been passed.
+  ///   older change of the key after it.
   /// - One of those reports is in a log that was followed without a gap. Otherwise the previous
   ///   node may have skipped the change.
   ///
@@ -195,7 +195,7 @@ final class PublishedChanges {
         ahead += isPassed ? 0 : 1;
       }
     }
-    return isFollowed && (passed == places.size() || passed >= quorum && passed > ahead);
+    return isFollowed && (ahead == 0 || passed >= quorum && passed > ahead);
   }
 
   /// The approximate memory of all entries.
