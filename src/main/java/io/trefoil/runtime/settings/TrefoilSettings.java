@@ -79,8 +79,9 @@ public interface TrefoilSettings {
   Duration shutdownDelay();
 
   /// The longest time for which a node that has restarted or joined reports that it is not ready,
-  /// while it warms up and catches up. If most nodes are starting, a third of it applies. With `0s`
-  /// a node is ready at once, and its first clients may wait or be refused.
+  /// while it warms up and catches up. If most nodes are starting, the wait ends after a third of
+  /// this time, or later for a process that was slow to start. With `0s` a node is ready at once,
+  /// and its first clients may wait or be refused.
   @Bounds(min = "0s", max = "1h")
   @WithDefault("90s")
   Duration slowStart();

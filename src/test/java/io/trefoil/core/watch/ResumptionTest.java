@@ -32,6 +32,38 @@ class ResumptionTest extends WatchFixture {
   private static final String START =
       "1.0000000000000001-1-0.0000000000000002-1-0.0000000000000003-1-0";
 
+  /// The log of node 1 had a gap at the first change. Node 2 had it before the watcher listed its
+  /// keys, from nodes 1 and 3. So only the log of node 3 shows the watcher that change.
+  private static final String AFTER_A_GAP =
+      "1.0000000000000001-1-1x.0000000000000002-1-1.0000000000000003-1-0";
+
+  @Test
+  void aMarkWithAGapDoesNotProveThatAChangeWasSeen() {
+    positionAfterA();
+    answer(3, 1, 1, List.of(change("a", 1)));
+    events.clear();
+
+    watch(2, Optional.of(AFTER_A_GAP));
+    answerNothingNew();
+
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(List.of("a"), toldKeys());
+  }
+
+  @Test
+  void aChangeThatWasPassedInAGapIsToldWhenAnotherLogReportsIt() {
+    positionAfterA();
+    watch(2, Optional.of(AFTER_A_GAP));
+    answerNothingNew();
+    assertTrue(lastBeginning().isResumed());
+    events.clear();
+
+    answer(3, 1, 1, List.of(change("a", 1)));
+    passSeconds(2);
+
+    assertEquals(List.of(new Key("a")), rewritten);
+  }
+
   /// Another node has told the second write. This one heard of it only in the next epoch.
   @Test
   void noOlderChangeIsToldWhileANewerOneIsUndecided() {

@@ -142,9 +142,9 @@ final class KeyQueue implements SlowLane.Waiter {
   }
 
   /// Queues a batch. It replaces an earlier batch of the same coordinator, which has given up on
-  /// that one. If the batch is here already, its coordinator is told to keep waiting, unless this
-  /// proposer is stuck. A step of a transaction is then declined at once. Each step would otherwise
-  /// wait here anew, while its transaction holds locks.
+  /// that one. If the batch is here already, its coordinator is told to keep waiting. A proposer
+  /// that is stuck declines such a repeated batch, and also a new step of a transaction. Each step
+  /// would otherwise wait here anew, while its transaction holds locks.
   void add(Submission submission, RegisterTurn turn) {
     Check.that(state != State.RETIRED, "a retired queue gets no work");
     Submission before = batches.get(submission.sender());

@@ -201,7 +201,7 @@ public final class ChangeFollower {
   }
 
   private void ask(NodeId node, WatchTurn turn) {
-    Follow question = feeds.get(node).question();
+    Follow question = feeds.get(node).nextQuestion();
     barrier = Math.max(barrier, question.barrier() + 1);
     turn.send(directory.peer(node), question);
     turn.wake(new RepeatDue(node), REPEAT);

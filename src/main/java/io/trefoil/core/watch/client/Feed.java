@@ -33,15 +33,15 @@ final class Feed {
     long position;
 
     /// Their watchers need the changes after this number. No mark passes it before those are read.
-    long old;
+    long neededAfter;
 
     /// Whether the voter has told how far its log reaches back.
     boolean isAnswered;
 
-    CatchUp(long version, long position, long old) {
+    CatchUp(long version, long position, long neededAfter) {
       this.version = version;
       this.position = position;
-      this.old = old;
+      this.neededAfter = neededAfter;
     }
   }
 
@@ -57,8 +57,8 @@ final class Feed {
   /// The catch-up that is under way; null if there is none.
   private CatchUp catchUp;
 
-  /// [CatchUp#old] of the next catch-up; [#NONE] if no interest waits for one.
-  private long nextOld = NONE;
+  /// [CatchUp#neededAfter] of the next catch-up; [#NONE] if no interest waits for one.
+  private long nextNeededAfter = NONE;
 
   /// The voter's latest run; 0 until the voter has answered.
   private long run;
@@ -137,17 +137,17 @@ final class Feed {
 
   /// Whether the log has dropped changes that the watchers of new interests need.
   boolean isTooLate(Changes answer) {
-    return isCatchUp(answer) && answer.excerpt().from() > Math.max(catchUp.position, catchUp.old);
+    return isCatchUp(answer) && answer.excerpt().from() > Math.max(catchUp.position, catchUp.neededAfter);
   }
 
   /// Notes that there is a new interest. The next question that can will ask for it.
   void widen() {
-    nextOld = Math.min(nextOld, Math.max(position, history));
+    nextNeededAfter = Math.min(nextNeededAfter, Math.max(position, history));
   }
 
   /// Whether the next question would begin a catch-up.
   boolean canCatchUp() {
-    return catchUp == null && nextOld != NONE;
+    return catchUp == null && nextNeededAfter != NONE;
   }
 
   /// Whether an answer continues the log without a gap: it is from the same log, and skips no
@@ -189,7 +189,7 @@ final class Feed {
       known = answer.version();
       catchUp =
           catchUp == null || isCatchUp(answer) ? null : new CatchUp(catchUp.version, start, old);
-      nextOld = nextOld == NONE ? NONE : old;
+      nextNeededAfter = nextNeededAfter == NONE ? NONE : old;
     } else if (isCatchUp(answer)) {
       catchUp.isAnswered = true;
       if (answer.excerpt().from() > catchUp.position) {
@@ -243,11 +243,12 @@ final class Feed {
     return settledMillis.orElse(Long.MAX_VALUE) <= millis;
   }
 
-  /// The next question for the voter. It carries the awaited barrier until that is passed.
-  Follow question() {
+  /// Makes the next question for the voter, and begins a catch-up if one is due. The question
+  /// carries the awaited barrier until that is passed.
+  Follow nextQuestion() {
     if (canCatchUp()) {
-      catchUp = new CatchUp(interests.version(), Math.min(start, nextOld), nextOld);
-      nextOld = NONE;
+      catchUp = new CatchUp(interests.version(), Math.min(start, nextNeededAfter), nextNeededAfter);
+      nextNeededAfter = NONE;
     }
     var wanted =
         new Wanted(
@@ -295,14 +296,14 @@ final class Feed {
   /// Whether no watcher needs an unread change, because it was in the log before this node started
   /// to read it for its key, and lies before the marks of all resumed watchers.
   boolean isOld(long number) {
-    return number <= (number > position ? old : catchUp.old);
+    return number <= (number > position ? old : catchUp.neededAfter);
   }
 
   /// Notes that a resumed watcher relies on the changes after its mark, which may not be read yet.
   void need(Mark mark, WatchedKeys keys) {
     old = Math.min(old, mark.after());
     if (!hasRead(keys)) {
-      catchUp.old = Math.min(catchUp.old, mark.after());
+      catchUp.neededAfter = Math.min(catchUp.neededAfter, mark.after());
     }
   }
 
@@ -371,7 +372,7 @@ final class Feed {
 
   /// The highest number up to which all changes that watchers need have been read.
   long complete() {
-    return Math.min(Math.min(position, nextOld), catchUp == null ? NONE : catchUp.old);
+    return Math.min(Math.min(position, nextNeededAfter), catchUp == null ? NONE : catchUp.neededAfter);
   }
 
   long run() {

@@ -23,6 +23,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// The latest change that took effect for each recently changed key. It serves two purposes: late
@@ -40,9 +41,9 @@ final class PublishedChanges {
   /// thousands of its watchers may resume at once.
   private final NavigableSet<Key> keys = new TreeSet<>();
 
-  /// The keys whose change was not sent to a resuming watcher, because none of the logs that the
-  /// watcher relies on had reported it. Such a change may be long outdated. If it is current, those
-  /// logs will report it too, and that report must not be dropped as a duplicate.
+  /// The keys whose change was not sent to a resuming watcher, although its position does not prove
+  /// that it has seen the change. If it has not, a log that it relies on will still report the
+  /// change, and that report must not be dropped as a duplicate.
   private final Set<Key> withheld = new LinkedHashSet<>();
 
   private final BiConsumer<NodeId, Place> forgotten;
@@ -139,18 +140,17 @@ final class PublishedChanges {
             held.key(), held.accepted(), held.lock().orElse(new Version(held.accepted())), true, 0);
   }
 
-  /// The changes that a resuming watcher has missed, in the order of their keys. An unseen change
-  /// that none of the watcher's logs has reported is left out, and noted in [#withheld].
+  /// The changes that a resuming watcher has missed, in the order of their keys. A change that
+  /// the watcher's logs have yet to report is left out, and noted in [#withheld].
   List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched) {
     List<KeyChange> missed = new ArrayList<>();
     watched
         .in(keys)
-        .filter(key -> !isSeen(latest.get(key), position))
         .forEach(
             key -> {
               if (isMissed(key, position, origin)) {
                 missed.add(KeyChange.of(latest.get(key).held()));
-              } else if (isWritten(latest.get(key).held())) {
+              } else if (mayBeMissed(latest.get(key), position, origin)) {
                 withheld.add(key);
               }
             });
@@ -167,35 +167,51 @@ final class PublishedChanges {
             .anyMatch(each -> origin.shows(each.getKey(), each.getValue(), position));
   }
 
+  /// Whether a later report could still show that the watcher has missed a change. The marks may
+  /// have passed all reports so far, although the previous node skipped some of them in a gap.
+  private static boolean mayBeMissed(Chosen chosen, WatchPosition position, Origin origin) {
+    return isWritten(chosen.held())
+        && (!isSeen(chosen, position)
+            || count(chosen.places(), position, PublishedChanges::isFollowed) < chosen.quorum()
+                && !chosen.places().keySet().containsAll(origin.whole()));
+  }
+
   private static boolean isSeen(Chosen chosen, WatchPosition position) {
     return isSeen(chosen.places(), chosen.quorum(), position);
   }
 
   /// Whether a position proves that the watcher was told a change. When in doubt the answer is no,
   /// because sending a change twice is allowed. Two things must hold:
-  /// - The watcher's marks have passed all reports of the change, or most of them and a quorum.
-  ///   Otherwise the previous node may have ignored the change for lack of a quorum, or sent an
-  ///   older change of the key after it.
+  /// - The watcher's marks have passed all reports of the change, or most of them and a quorum in
+  ///   logs without a gap. Otherwise the previous node may have ignored the change for lack of a
+  ///   quorum, or sent an older change of the key after it.
   /// - One of those reports is in a log that was followed without a gap. Otherwise the previous
   ///   node may have skipped the change.
   ///
   /// @param places where the change is in the voters' logs
   /// @param quorum how many reports show that the change took effect
   static boolean isSeen(Map<NodeId, Place> places, int quorum, WatchPosition position) {
-    boolean isFollowed = false;
-    int passed = 0;
-    int ahead = 0;
+    int followed = count(places, position, PublishedChanges::isFollowed);
+    int passed = count(places, position, (place, mark) -> place.number() <= mark.after());
+    int ahead = count(places, position, (place, mark) -> place.number() > mark.after());
+    return followed > 0 && (ahead == 0 || followed >= quorum && passed > ahead);
+  }
+
+  private static boolean isFollowed(Place place, Mark mark) {
+    return mark.isWhole() && place.number() <= mark.after();
+  }
+
+  /// How many reports are in a log that the position has a mark for, and pass a test.
+  private static int count(
+      Map<NodeId, Place> places, WatchPosition position, BiPredicate<Place, Mark> test) {
+    int count = 0;
     for (Map.Entry<NodeId, Place> each : places.entrySet()) {
       Mark mark = position.marks().get(each.getKey());
-      Place place = each.getValue();
-      if (mark != null && place.run() == mark.run()) {
-        boolean isPassed = place.number() <= mark.after();
-        isFollowed |= isPassed && mark.isWhole();
-        passed += isPassed ? 1 : 0;
-        ahead += isPassed ? 0 : 1;
+      if (mark != null && each.getValue().run() == mark.run() && test.test(each.getValue(), mark)) {
+        count++;
       }
     }
-    return isFollowed && (ahead == 0 || passed >= quorum && passed > ahead);
+    return count;
   }
 
   /// The approximate memory of all entries.
