@@ -21,7 +21,8 @@ public final class SlowStart {
   /// While clients are waiting, the limit is divided by this number.
   private static final int HASTE = 3;
 
-  /// How many times as long as its start a process takes to warm up. Measured with half a core, with and without the AOT cache.
+  /// How many times as long as its start a process takes to warm up. Measured with half a core,
+  /// with and without the AOT cache.
   private static final int WARM_UP_PER_STARTUP = 3;
 
   /// By this time, membership knows the other nodes.

@@ -137,7 +137,8 @@ final class Feed {
 
   /// Whether the log has dropped changes that the watchers of new interests need.
   boolean isTooLate(Changes answer) {
-    return isCatchUp(answer) && answer.excerpt().from() > Math.max(catchUp.position, catchUp.neededAfter);
+    return isCatchUp(answer)
+        && answer.excerpt().from() > Math.max(catchUp.position, catchUp.neededAfter);
   }
 
   /// Notes that there is a new interest. The next question that can will ask for it.
@@ -372,7 +373,8 @@ final class Feed {
 
   /// The highest number up to which all changes that watchers need have been read.
   long complete() {
-    return Math.min(Math.min(position, nextNeededAfter), catchUp == null ? NONE : catchUp.neededAfter);
+    return Math.min(
+        Math.min(position, nextNeededAfter), catchUp == null ? NONE : catchUp.neededAfter);
   }
 
   long run() {

@@ -140,8 +140,8 @@ final class PublishedChanges {
             held.key(), held.accepted(), held.lock().orElse(new Version(held.accepted())), true, 0);
   }
 
-  /// The changes that a resuming watcher has missed, in the order of their keys. A change that
-  /// the watcher's logs have yet to report is left out, and noted in [#withheld].
+  /// The changes that a resuming watcher has missed, in the order of their keys. A change that the
+  /// watcher's logs have yet to report is left out, and noted in [#withheld].
   List<KeyChange> since(WatchPosition position, Origin origin, WatchedKeys watched) {
     List<KeyChange> missed = new ArrayList<>();
     watched
