@@ -33,6 +33,7 @@
     <luajava.version>4.0.2</luajava.version>
     <commons-codec.version>1.21.0</commons-codec.version>
     <httpcore.version>5.4.4</httpcore.version>
+    <datasketches.version>9.0.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
     <uplot.version>1.6.30</uplot.version>
@@ -242,6 +243,12 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
       <version>${hdrhistogram.version}</version>
+    </dependency>
+    <!-- The busiest keys and clients (decision 0101). -->
+    <dependency>
+      <groupId>org.apache.datasketches</groupId>
+      <artifactId>datasketches-java</artifactId>
+      <version>${datasketches.version}</version>
     </dependency>
     <!-- The wire between nodes. -->
     <dependency>

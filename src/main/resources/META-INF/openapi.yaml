@@ -324,7 +324,7 @@ paths:
           x-sample: true
         - name: count
           in: query
-          description: Whether the answer is only the number of keys.
+          description: Whether the answer is only the number of keys and their size.
           schema: {type: boolean, default: false}
           x-sample: true
         - $ref: '#/components/parameters/Timeout'
@@ -347,7 +347,7 @@ paths:
                         contentType: text/plain
                     next: greetings/en
                 count:
-                  value: {keys: [], next: null, count: 120000}
+                  value: {keys: [], next: null, count: 120000, bytes: 25600000}
             application/x-ndjson:
               schema: {type: string}
               example: |
@@ -528,6 +528,37 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+  /v1/kv:announce:
+    post:
+      operationId: announce
+      tags: [Keys and values]
+      summary: Announce a bulk operation
+      description: |
+        Writes a line to the audit log and an event to the timeline, with the client and the prefix. No key
+        is changed. Call it before a loop that deletes, restores or saves many keys. A backup needs the role
+        `operator`, and the others need the role `writer` for the prefix.
+      parameters:
+        - name: action
+          in: query
+          required: true
+          description: What the client is about to do.
+          example: delete
+          schema: {type: string, enum: [delete, restore, backup]}
+        - name: prefix
+          in: query
+          description: What the keys begin with. Without it, all keys are meant.
+          schema: {type: string}
+          x-sample: cache/
+      responses:
+        '204':
+          description: It is recorded.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/Overloaded'}
   /v1/cluster:
     get:
       operationId: getCluster
@@ -555,6 +586,11 @@ paths:
                   message: Each key has only 1 of 3 replicas; all keys are available.
                   reason: There are too few members.
                   advice: Start more nodes, until there are 3.
+                  problems:
+                    - level: warning
+                      message: Each key has only 1 of 3 replicas; all keys are available.
+                      reason: There are too few members.
+                      advice: Start more nodes, until there are 3.
                 stable: true
                 council: [5f1c9e0a77b3d214]
                 steward: 5f1c9e0a77b3d214
@@ -571,6 +607,7 @@ paths:
                 outage: null
                 forcedEpoch: 0
                 damaged: []
+                damagedAt: []
                 outdated: []
                 awaited: []
                 silent: []
@@ -578,6 +615,7 @@ paths:
                 far: []
                 blocked: []
                 cloned: false
+                busiest: {keyShare: 0.02, clientShare: 0.4}
                 members:
                   - name: node-1
                     id: 5f1c9e0a77b3d214
@@ -823,6 +861,45 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/cluster/traffic:
+    get:
+      operationId: getTraffic
+      tags: [Cluster]
+      summary: Show the busiest keys and clients, and slow and refused requests
+      description: |
+        The last minute at all members and over both protocols, estimated from samples. A key is named only to
+        those who may read it. With tokens, clients are named only to operators.
+      responses:
+        '200':
+          description: The traffic.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Traffic'}
+              example:
+                seconds: 57.5
+                total: {name: null, requests: 52000, bytes: 5200000, seconds: 310.5}
+                keys:
+                  - {name: stock/tea, requests: 31000, bytes: 3100000, seconds: 270.25}
+                clients:
+                  - {name: shop at 10.0.0.7, requests: 52000, bytes: 5200000, seconds: 310.5}
+                slow: []
+                refused:
+                  - time: '2026-11-23T02:00:00.250Z'
+                    node: node-2
+                    client: shop at 10.0.0.7
+                    request: POST /v1/kv:transaction
+                    key: orders/17
+                    cause: A transaction may use 1,000 keys, read 4 MiB of values and write 1 MiB.
+                    seconds: null
+                    count: 12
+                missing: []
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /v1/cluster/timeline:
     get:
       operationId: getTimeline
@@ -856,6 +933,8 @@ paths:
                     command: decommission
                     by: ann
                     outcome: done
+                    address: null
+                    prefix: null
                 last: 1795399100000007
                 missing: []
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -1691,6 +1770,10 @@ components:
           type: array
           items: {type: string}
         count: {type: integer, format: int64, description: 'With `count`, the number of keys and folders.'}
+        bytes:
+          description: With `count`, the size of the keys and their values in one replica, without the contents of folders.
+          type: integer
+          format: int64
         next:
           description: What to send as `after` for the next page; null if there is none.
           type: [string, 'null']
@@ -1800,12 +1883,13 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, outdated, awaited, silent, starting, far, blocked, cloned, partitions, members, activities]
+        damaged, damagedAt, outdated, awaited, silent, starting, far, blocked, cloned, busiest, partitions, members,
+        activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
           type: object
-          required: [level, message, reason, advice]
+          required: [level, message, reason, advice, problems]
           properties:
             level:
               description: |
@@ -1816,6 +1900,10 @@ components:
             message: {type: string, description: 'The state, and what it means for the keys.'}
             reason: {type: [string, 'null'], description: Why it is so; null if the cluster is stable and all is well.}
             advice: {type: [string, 'null'], description: What to do; null if the reason is null.}
+            problems:
+              description: Every current problem, the worst first. The fields above repeat the first one.
+              type: array
+              items: {$ref: '#/components/schemas/Finding'}
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
         epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
@@ -1850,6 +1938,17 @@ components:
             Partitions of which the answering node's replica is damaged. It does not serve them.
           type: array
           items: {type: integer}
+        damagedAt:
+          description: Names of the members that have reported damaged replicas.
+          type: array
+          items: {type: string}
+        busiest:
+          description: The shares, from 0 to 1, of the time of all requests in the last minute.
+          type: object
+          required: [keyShare, clientShare]
+          properties:
+            keyShare: {type: number, description: That of the busiest key.}
+            clientShare: {type: number, description: That of the busiest client.}
         outdated:
           description: |
             Names of the members that came back with an earlier copy of their disk. They serve no data,
@@ -1915,6 +2014,15 @@ components:
           description: What is under way.
           type: array
           items: {$ref: '#/components/schemas/Activity'}
+    Finding:
+      description: One problem of the cluster, in words.
+      type: object
+      required: [level, message, reason, advice]
+      properties:
+        level: {type: string, enum: [warning, critical], description: As in the summary.}
+        message: {type: string, description: 'The state, and what it means for the keys.'}
+        reason: {type: string, description: Why it is so.}
+        advice: {type: string, description: What to do.}
     Activity:
       description: Something that is under way, as the answering node has followed it.
       type: object
@@ -1953,6 +2061,55 @@ components:
         failures: {type: number, description: 'Those of them that were not done, or have an unknown outcome.'}
         p50Ms: {type: [number, 'null'], description: The median time of an operation; null without any.}
         p99Ms: {type: [number, 'null'], description: The 99th percentile; null without operations.}
+    Traffic:
+      description: What the clients of the whole cluster ask for.
+      type: object
+      required: [seconds, total, keys, clients, slow, refused, missing]
+      properties:
+        seconds: {type: number, description: The length of the time that the amounts are about; 60 at most.}
+        total: {$ref: '#/components/schemas/TrafficLoad'}
+        keys:
+          description: The ten busiest keys by each measure, with most time first.
+          type: array
+          items: {$ref: '#/components/schemas/TrafficLoad'}
+        clients:
+          description: The same for the clients.
+          type: array
+          items: {$ref: '#/components/schemas/TrafficLoad'}
+        slow:
+          description: The latest requests that took 250 ms or more, the newest first.
+          type: array
+          items: {$ref: '#/components/schemas/TrafficLine'}
+        refused:
+          description: The latest requests that were refused for a limit, the newest first.
+          type: array
+          items: {$ref: '#/components/schemas/TrafficLine'}
+        missing:
+          description: Names of the members whose traffic is not included.
+          type: array
+          items: {type: string}
+    TrafficLoad:
+      description: The load of one key, of one client, or of all requests.
+      type: object
+      required: [name, requests, bytes, seconds]
+      properties:
+        name: {type: [string, 'null'], description: 'The key or the client; null if it is hidden, and in the total.'}
+        requests: {type: integer, format: int64, description: 'Each operation of a batch counts, and each Redis command.'}
+        bytes: {type: integer, format: int64, description: Of the values in requests and answers.}
+        seconds: {type: number, description: The sum of the times from request to answer.}
+    TrafficLine:
+      description: A request that was slow or refused.
+      type: object
+      required: [time, node, client, request, key, cause, seconds, count]
+      properties:
+        time: {type: string, format: date-time, description: When it ended.}
+        node: {type: string, description: The name of the member that got it.}
+        client: {type: [string, 'null'], description: The token's name and the address; null if they are hidden.}
+        request: {type: string, description: What was asked for.}
+        key: {type: [string, 'null'], description: 'Its first key or its prefix; null if it has none, or was refused unread.'}
+        cause: {type: string, description: 'Why, for people.'}
+        seconds: {type: [number, 'null'], description: How long it took; null for a refusal.}
+        count: {type: integer, format: int64, description: How many similar requests this one is the latest of.}
     Timeline:
       description: What has happened lately.
       type: object
@@ -1970,7 +2127,7 @@ components:
     TimelineEvent:
       description: One event, or one admin command.
       type: object
-      required: [id, time, kind, level, message, node, member, command, by, outcome]
+      required: [id, time, kind, level, message, node, member, command, by, outcome, address, prefix]
       properties:
         id: {type: integer, format: int64, description: Rises in the order in which this node learned of them.}
         time: {type: string, format: date-time, description: When it happened.}
@@ -1979,9 +2136,11 @@ components:
         message: {type: string, description: The same for people. The texts may change.}
         node: {type: string, description: The name of the node that noted it.}
         member: {type: [string, 'null'], description: The name of the member that it is about.}
-        command: {type: [string, 'null'], description: 'The name of an admin command, such as decommission.'}
-        by: {type: [string, 'null'], description: Who gave the admin command. Only operators are told.}
+        command: {type: [string, 'null'], description: 'The name of an admin command or a bulk operation, such as decommission.'}
+        by: {type: [string, 'null'], description: 'Who gave the admin command or began the bulk operation. With tokens, only operators are told.'}
         outcome: {type: [string, 'null'], description: 'How the admin command ended: done, refused or unknown.'}
+        address: {type: [string, 'null'], description: Where the client of a bulk operation is. It is hidden like `by`.}
+        prefix: {type: [string, 'null'], description: 'The prefix of a bulk operation, for those who may read it.'}
     Member:
       description: One node.
       type: object

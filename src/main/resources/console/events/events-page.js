@@ -13,6 +13,7 @@ const FILTERS = {
   Problems: ({ level }) => level !== "info",
   Members: ({ kind }) => ["started", "member", "status"].includes(kind),
   "Admin commands": ({ kind }) => kind === "admin-command",
+  "Bulk operations": ({ kind }) => kind === "bulk-operation",
 };
 
 /** Adds what is new to the known timeline. Events may come late, or again after a restart. */
@@ -75,8 +76,8 @@ class EventsPage extends View {
     const wanted = this.search.trim().toLowerCase();
     const matches = events
       .filter(FILTERS[this.filter])
-      .filter(({ message, kind, by }) =>
-        [message, kind, by].join(" ").toLowerCase().includes(wanted),
+      .filter(({ message, kind, by, prefix }) =>
+        [message, kind, by, prefix].join(" ").toLowerCase().includes(wanted),
       )
       .reverse();
     if (!matches.length)

@@ -1,5 +1,6 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import { keyName } from "../keys/names.js";
 import { duration, time } from "../shared/format.js";
 import { icon } from "../shared/icons.js";
 import { badge, prose } from "../shared/parts.js";
@@ -31,7 +32,8 @@ function entry(event) {
         >
         <span
           >${prose(message)}
-          <span class="muted">${event.by && `Requested by ${event.by}.`}</span>
+          ${event.prefix && html`The prefix is ${keyName(event.prefix)}.`}
+          <span class="muted">${event.by && `Requested by ${requester(event)}.`}</span>
           ${event.outcome && badge(level, event.outcome)}</span
         >
         <small>${duration(age)} ago ${icon("down")}</small>
@@ -40,6 +42,9 @@ function entry(event) {
     </details>
   </li>`;
 }
+
+/** A client without a token has its address as its name. */
+const requester = ({ by, address }) => (address && address !== by ? `${by} at ${address}` : by);
 
 function field([name, value]) {
   if (value === null) return null;

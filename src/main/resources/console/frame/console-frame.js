@@ -14,6 +14,12 @@ const PAGES = [
   { path: "", title: "Overview", icon: "overview", content: html`<overview-page></overview-page>` },
   { path: "ring", title: "Ring", icon: "ring", content: html`<ring-page></ring-page>` },
   { path: "keys", title: "Keys", icon: "key", content: html`<keys-page></keys-page>` },
+  {
+    path: "traffic",
+    title: "Traffic",
+    icon: "traffic",
+    content: html`<traffic-page></traffic-page>`,
+  },
   { path: "events", title: "Events", icon: "events", content: html`<events-page></events-page>` },
 ];
 const LOGIN = { title: "Log in", content: html`<login-page></login-page>` };

@@ -8,6 +8,7 @@ import { keyGrants, may } from "../shared/session.js";
 import { View } from "../shared/view.js";
 import { Live } from "./live.js";
 import { folderOf, keyHref, keyName, splitForInput } from "./names.js";
+import { Sizes } from "./sizes.js";
 import { hasExpired, list } from "./store.js";
 
 const TYPING_PAUSE_MS = 300;
@@ -22,6 +23,7 @@ class KeyList extends View {
     (signal) => (this.#readable ? list(this.start, this.behind, signal) : grantedFolders()),
     ({ entries }) => entries.some(hasExpired),
   );
+  #sizes = new Sizes(this);
   #paused = false;
   #typing;
   /** For where a page begins, where the one before it began. The API lists only forwards. */
@@ -42,7 +44,10 @@ class KeyList extends View {
 
   willUpdate(changed) {
     this.#page.paused = this.#paused || !this.#readable;
-    if (this.hasUpdated && (changed.has("start") || changed.has("behind"))) this.#page.reset();
+    if (this.hasUpdated && (changed.has("start") || changed.has("behind"))) {
+      this.#page.reset();
+      this.#sizes.reset();
+    }
   }
 
   updated(changed) {
@@ -86,6 +91,8 @@ class KeyList extends View {
     const { error } = this.#page;
     if (!this.#readable) return notice("info", "Your token may read only these prefixes.");
     if (error) return notice("warning", `This list may be out of date. ${error.message}`);
+    if (this.#sizes.error)
+      return notice("warning", `The sizes are not complete. ${this.#sizes.error.message}`);
     if (!unavailable) return null;
     return notice(
       "warning",
@@ -123,7 +130,8 @@ class KeyList extends View {
         ${icon(isFolder ? "folder" : "file")}
         <span class="name">${name ? keyName(name) : html`<em>named like this folder</em>`}</span>
         ${expires && html`<span role="img" aria-label="expires" title="Expires">${icon("clock")}</span>`}
-        ${isFolder ? icon("right") : html`<small class="number muted">${bytes(size)}</small>`}
+        <small class="number muted">${isFolder ? this.#sizes.of(key) : bytes(size)}</small>
+        ${isFolder ? icon("right") : null}
       </a>
     </li>`;
   }
@@ -131,8 +139,16 @@ class KeyList extends View {
   #pager() {
     const { entries = [], next } = this.#page.value ?? {};
     const earlier = this.#earlier.get(this.behind);
+    const whole = this.#sizes.of(this.start);
     return html`<footer class="list-head">
-      <small class="muted">${tally(entries)}</small>
+      <small class="muted">${tally(entries)}${whole && ` · in all ${whole}`}</small>
+      <button
+        class="quiet small"
+        ?hidden=${!this.#readable || !entries.length}
+        @click=${() => this.#toggleCount(entries)}
+      >
+        ${this.#sizes.isCounting ? "Stop counting" : "Show sizes"}
+      </button>
       <div class="row" ?hidden=${!next && !this.behind}>
         <button class="small" ?disabled=${!this.behind} @click=${() => this.#turnTo(earlier)}>
           ${icon("left")}${this.behind && earlier === undefined ? "First" : "Previous"}
@@ -142,6 +158,12 @@ class KeyList extends View {
         </button>
       </div>
     </footer>`;
+  }
+
+  #toggleCount(entries) {
+    if (this.#sizes.isCounting) return this.#sizes.reset();
+    const folders = entries.filter((entry) => entry.isFolder).map(({ key }) => key);
+    this.#sizes.count([...folders, this.start]);
   }
 
   #turnForward() {

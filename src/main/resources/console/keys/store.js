@@ -14,6 +14,7 @@ import { ApiError, request, requestJson } from "../shared/api.js";
 import { compare, toHex, utf8 } from "./bytes.js";
 
 const PAGE_SIZE = 50;
+const COUNTED_AT_ONCE = 10_000;
 const WRITE_ATTEMPTS = 5;
 const WRITE_TIMEOUT_MS = 20_000;
 const MIN_TTL_MS = 100;
@@ -51,6 +52,20 @@ export async function list(prefix, after, signal) {
   } = await requestJson("v1/kv", { query, headers: LONG_TIMEOUT, signal });
   const entries = [...prefixes.map((key) => ({ key, isFolder: true })), ...keys];
   return { ...page, entries: entries.sort((a, b) => compare(utf8(a.key), utf8(b.key))) };
+}
+
+/**
+ * Counts the keys under a prefix and their bytes, and yields the sums after each request.
+ * @returns {AsyncGenerator<{count: number, bytes: number, next: string|null}>} the last has no `next`
+ */
+export async function* sizeOf(prefix, signal) {
+  let sum = { count: 0, bytes: 0, next: null };
+  do {
+    const query = { prefix, after: sum.next, count: true, limit: COUNTED_AT_ONCE };
+    const part = await requestJson("v1/kv", { query, headers: LONG_TIMEOUT, signal });
+    sum = { count: sum.count + part.count, bytes: sum.bytes + part.bytes, next: part.next };
+    yield sum;
+  } while (sum.next);
 }
 
 /** @returns {Promise<Value|null>} null if the key has no value; `known` itself if it is current */

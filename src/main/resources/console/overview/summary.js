@@ -4,9 +4,9 @@ import { bytes, compact, count } from "../shared/format.js";
 import { notice, prose } from "../shared/parts.js";
 import { href } from "../shared/route.js";
 
-/** The summary of the cluster's state, with its reason, what to do, figures and the ring. */
+/** The summary of the cluster's state, with each problem, figures and the ring. */
 export function summary(status, isStale) {
-  const { level, message, reason, advice } = status.summary;
+  const { message, reason, problems } = status.summary;
   const [state, ...consequence] = message.split(/(?<=; )/);
   return html`<section class="cluster-summary">
     <div class="stack">
@@ -14,18 +14,23 @@ export function summary(status, isStale) {
       <h1 aria-live="polite">
         ${isStale ? "Last known: " : ""}${state}<span>${consequence}</span>
       </h1>
-      ${
-        reason &&
-        notice(
-          level,
-          html`<p>${prose(reason)}</p>
-            <p><strong>What to do:</strong> ${prose(advice)}</p>`,
-        )
-      }
+      ${reason && finding(status.summary)}
+      ${problems.slice(1).map((problem) => finding(problem, true))}
       ${status.id && figures(status)}
     </div>
     ${status.id && html`<a href=${href("ring")} title="Open the ring"><ring-chart compact></ring-chart></a>`}
   </section>`;
+}
+
+/** The first finding's message is the headline, so only the others repeat theirs. */
+function finding({ level, message, reason, advice }, hasMessage) {
+  return notice(
+    level,
+    html`${hasMessage ? html`<p><strong>${message}</strong></p>` : null}
+      <p>${prose(reason)}</p>
+      <p><strong>What to do:</strong> ${prose(advice)}</p>
+      ${advice.includes("'trefoil top'") ? html`<p><a href=${href("traffic")}>Open Traffic</a></p>` : null}`,
+  );
 }
 
 function figures({ members, partitions }) {

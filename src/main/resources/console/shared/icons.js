@@ -10,6 +10,7 @@ const PATHS = {
   overview: "M3 12h4l3-7 4 14 3-7h4",
   ring: `${CIRCLE}m5 0a4 4 0 1 0 8 0 4 4 0 1 0-8 0m4-9v5m3.5 6 4 2.5M8.5 14l-4 2.5`,
   key: "M3 16a4.5 4.5 0 1 0 9 0 4.5 4.5 0 1 0-9 0m8-3 9-9m-3 3 3 3",
+  traffic: "M4 4v16M8 7h13M8 12h8M8 17h4",
   events: "M9 6h12M9 12h12M9 18h12M3 6h1m-1 6h1m-1 6h1",
   "admin-command": "m5 7 5 5-5 5m8 1h6",
   folder: "M3 5h6l2 3h10v11H3z",

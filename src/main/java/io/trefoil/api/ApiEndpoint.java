@@ -6,6 +6,7 @@ import io.trefoil.api.cluster.OperatorResource;
 import io.trefoil.api.cluster.PreviewResource;
 import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.api.kv.AnnouncementResource;
 import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.kv.TransactionResource;
@@ -23,6 +24,7 @@ enum ApiEndpoint {
   KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE"),
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
   TRANSACTION(TransactionResource.ROOT, "POST", Need.of(Role.READER)),
+  ANNOUNCE(AnnouncementResource.ROOT, "POST", Need.of(Role.WRITER)),
   WATCH(WatchRoute.PATH, "GET, HEAD"),
   CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),
@@ -30,6 +32,7 @@ enum ApiEndpoint {
   REPLICAS(ClusterResource.KEYS + "/*", "GET, HEAD"),
   EVENTS(ClusterResource.EVENTS, "GET, HEAD", Need.of(Role.READER, "")),
   STATS(ClusterResource.ROOT + "/stats", "GET, HEAD", Need.of(Role.READER)),
+  TRAFFIC(ClusterResource.ROOT + "/traffic", "GET, HEAD", Need.of(Role.READER)),
   TIMELINE(ClusterResource.ROOT + "/timeline", "GET, HEAD", Need.of(Role.READER)),
   PREVIEW(PreviewResource.ROOT, "POST", Need.of(Role.READER)),
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),

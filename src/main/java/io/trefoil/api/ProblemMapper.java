@@ -6,6 +6,7 @@ import io.trefoil.api.http.RequestTarget;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.WebApplicationException;
@@ -38,8 +39,8 @@ public class ProblemMapper {
 
   /// All other failures.
   @ServerExceptionMapper
-  public Uni<Response> of(Throwable failure, HttpServerRequest http) {
-    return answers.of(ProblemAnswers.problemOf(failure, http));
+  public Uni<Response> of(Throwable failure, RoutingContext http) {
+    return answers.of(answers.problemOf(http, failure));
   }
 
   private static Problem problemOf(int status, HttpServerRequest http) {

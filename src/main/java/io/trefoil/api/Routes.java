@@ -13,6 +13,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,6 +22,13 @@ import java.util.function.Consumer;
 /// directly after the [AccessPolicy].
 @Singleton
 public class Routes {
+
+  private final ProblemAnswers answers;
+
+  @Inject
+  Routes(ProblemAnswers answers) {
+    this.answers = answers;
+  }
 
   void register(
       @Observes Router router,
@@ -45,7 +53,7 @@ public class Routes {
   }
 
   /// Quarkus has paused the request: a body that nobody reads is dropped once it is resumed.
-  private static void route(Route route, ApiEndpoint endpoint, Consumer<RoutingContext> handler) {
+  private void route(Route route, ApiEndpoint endpoint, Consumer<RoutingContext> handler) {
     route.order(1 - AccessPolicy.PRIORITY);
     route.handler(
         http -> {
@@ -62,7 +70,7 @@ public class Routes {
               ProblemAnswers.refuseMethod(request, endpoint.allow);
             }
           } catch (RuntimeException failure) {
-            ProblemAnswers.refuse(http.response(), ProblemAnswers.problemOf(failure, request));
+            ProblemAnswers.refuse(http.response(), answers.problemOf(http, failure));
           }
           if (!request.isEnded() && !ValueBody.isReadLater(http)) {
             request.resume();

@@ -18,6 +18,7 @@ import io.trefoil.cli.cluster.PreviewCommand;
 import io.trefoil.cli.cluster.RecommissionCommand;
 import io.trefoil.cli.cluster.ReplicationCommand;
 import io.trefoil.cli.cluster.RingCommand;
+import io.trefoil.cli.cluster.TopCommand;
 import io.trefoil.cli.console.CompletionCommand;
 import io.trefoil.cli.keys.AddCommand;
 import io.trefoil.cli.keys.BatchCommand;
@@ -77,6 +78,7 @@ record CommandSection(String heading, List<Object> commands) {
         of(
             "Inspect a cluster",
             new ClusterCommand(),
+            new TopCommand(),
             new AwaitStableCommand(),
             new RingCommand(),
             new ExplainCommand()),

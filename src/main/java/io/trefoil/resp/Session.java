@@ -9,6 +9,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandSpec;
+import io.trefoil.redis.KeyName;
 import io.trefoil.redis.Publication;
 import io.trefoil.redis.program.Program;
 import io.trefoil.redis.program.ProgramCodec;
@@ -199,6 +200,32 @@ public final class Session {
   /// The way to all keys.
   public KeyService keys() {
     return services.keys();
+  }
+
+  /// Puts a flush into the audit log and on the timeline.
+  ///
+  /// @param database its number, or `all`
+  public Uni<Void> announceFlush(String database) {
+    return services.announcements().announceFlush(caller(), database);
+  }
+
+  /// Records the failure of a command for the operator, if a limit has caused it.
+  ///
+  /// @param command empty if it is not known which command of a script or an EXEC has failed
+  void refused(String command, KeyName key, ProblemException refusal) {
+    if (caller != null) {
+      keys().traffic().refused(caller, ("Redis " + command).strip(), nameOf(key), refusal);
+    }
+  }
+
+  private String nameOf(KeyName key) {
+    try {
+      return key.name().length() == 0
+          ? ""
+          : caller.stored(key.database(), key.name().array()).text();
+    } catch (ProblemException _) {
+      return ""; // It is too long.
+    }
   }
 
   /// The budgets of all clients.

@@ -9,6 +9,7 @@ import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
+import io.trefoil.service.BulkAnnouncements;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.ClientNetwork;
@@ -27,6 +28,7 @@ public record SessionServices(
     Authenticator tokens,
     TenantIdentityProvider provider,
     AccessLog log,
+    BulkAnnouncements announcements,
     NodeFacade node,
     Broker broker,
     Sentinel sentinel) {

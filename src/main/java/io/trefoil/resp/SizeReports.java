@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
+import io.trefoil.redis.CommandSpec;
 import io.trefoil.redis.KeyName;
 import io.trefoil.redis.LargeValue;
 import io.trefoil.redis.Reply;
@@ -11,10 +12,13 @@ import io.trefoil.redis.program.Program;
 import io.trefoil.redis.program.ProgramAnswer;
 import io.trefoil.runtime.observe.LogLimit;
 import io.trefoil.service.AccessLog;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /// Tells the operator when a Redis client meets a limit of size, because many libraries swallow the
@@ -44,7 +48,8 @@ public enum SizeReports {
         .register(Metrics.globalRegistry);
   }
 
-  /// Reports the failure of a command, if a size has caused it.
+  /// Reports the failure of a command, if a size has caused it. The traffic of the node also gets
+  /// the refusals for other limits.
   ///
   /// @param words of a command that was too large to be read, only the first ones
   public static void failed(Session session, List<Bytes> words, Throwable failure) {
@@ -53,17 +58,14 @@ public enum SizeReports {
             || ErrorReplies.is(failure, ProblemKind.BAD_KEY)
             || failure instanceof CommandException
                 && LIMITS.stream().anyMatch(failure.getMessage()::startsWith);
+    Optional<CommandSpec> spec = words.stream().findFirst().flatMap(Program.COMMANDS::find);
+    boolean namesKey = words.size() > 1 && spec.filter(it -> it.keys().first() == 1).isPresent();
+    var key = new KeyName(session.database(), namesKey ? words.get(1) : session.lastKey());
+    String command = words.isEmpty() ? "" : words.getFirst().upper();
     if (isOfSize && !session.isUnauthenticated()) {
-      boolean namesKey =
-          words.size() > 1
-              && Program.COMMANDS
-                  .find(words.getFirst())
-                  .filter(spec -> spec.keys().first() == 1)
-                  .isPresent();
-      REFUSED.report(
-          session,
-          new KeyName(session.database(), namesKey ? words.get(1) : session.lastKey()),
-          "A command was refused. " + failure.getMessage());
+      REFUSED.report(session, command, key, failure.getMessage());
+    } else if (failure instanceof ProblemException refusal) {
+      session.refused(command, key, refusal);
     }
   }
 
@@ -82,12 +84,13 @@ public enum SizeReports {
     if (value.bytes() > limit) {
       REFUSED.report(
           session,
+          "",
           value.key(),
-          "A command was refused. The value would have %d bytes, and the limit is %d."
-              .formatted(value.bytes(), limit));
+          "The value would have %d bytes, and the limit is %d.".formatted(value.bytes(), limit));
     } else {
       NEARLY_FULL.report(
           session,
+          "",
           value.key(),
           "The collection has "
               + value.bytes()
@@ -97,8 +100,13 @@ public enum SizeReports {
     }
   }
 
-  private void report(Session session, KeyName key, String what) {
+  private void report(Session session, String command, KeyName key, String cause) {
     counter().increment();
+    if (this == REFUSED) {
+      var problem = Problem.of(ProblemKind.VALUE_TOO_LARGE, cause);
+      session.refused(command, key, new ProblemException(problem));
+    }
+    String what = this == REFUSED ? "A command was refused. " + cause : cause;
     lines
         .next()
         .ifPresent(

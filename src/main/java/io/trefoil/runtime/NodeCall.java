@@ -11,6 +11,7 @@ import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.view.AdminCommand;
+import io.trefoil.runtime.view.BulkOperation;
 import io.trefoil.runtime.view.PreviewView.Change;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,12 @@ public sealed interface NodeCall {
 
   /// Put an admin command on the timeline; there is no answer.
   record NoteAdminCommand(AdminCommand command, CommandResult result) implements NodeCall {}
+
+  /// Sum up the traffic of all members; the answer is a `TrafficView`.
+  record DescribeTraffic() implements NodeCall {}
+
+  /// Put a bulk operation on the timeline; there is no answer.
+  record NoteBulkOperation(BulkOperation operation) implements NodeCall {}
 
   /// Describe a key; the answer is a [KeyView].
   record ExplainKey(Key key) implements NodeCall {}

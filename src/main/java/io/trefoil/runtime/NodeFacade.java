@@ -24,6 +24,7 @@ import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.runtime.view.AdminCommand;
+import io.trefoil.runtime.view.BulkOperation;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
@@ -34,6 +35,7 @@ import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.runtime.view.TrafficView;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageProducer;
@@ -203,6 +205,23 @@ public class NodeFacade {
   /// The operations of the whole cluster in the last five minutes.
   public Uni<StatsView> stats() {
     return call(new NodeCall.DescribeStats(), GRACE_MILLIS, StatsView.class);
+  }
+
+  /// The busiest keys and clients of the whole cluster, and its latest slow and refused requests.
+  public Uni<TrafficView> traffic() {
+    return call(new NodeCall.DescribeTraffic(), GRACE_MILLIS, TrafficView.class);
+  }
+
+  /// Counts the requests of this node's clients.
+  public TrafficMeter meter() {
+    return status.traffic();
+  }
+
+  /// Puts a bulk operation on the timeline.
+  public void note(BulkOperation operation) {
+    vertx
+        .eventBus()
+        .send(address, new NodeCall.NoteBulkOperation(operation), ReferenceCodec.options());
   }
 
   /// What has happened lately.

@@ -21,6 +21,7 @@ public class NodeStatus {
   private static final long STUCK_START_NANOS = 300_000_000_000L;
 
   private final LongSupplier nanos;
+  private final TrafficMeter traffic;
   private volatile NodeId id = NodeId.NONE;
   private volatile String name = "";
   private volatile String host = "";
@@ -45,6 +46,7 @@ public class NodeStatus {
   /// @param nanos monotonic time
   NodeStatus(LongSupplier nanos) {
     this.nanos = nanos;
+    this.traffic = new TrafficMeter(nanos);
     this.heartbeatNanos = nanos.getAsLong();
   }
 
@@ -61,6 +63,12 @@ public class NodeStatus {
   /// The epoch of the node's cluster map; 0 while it has none.
   long epoch() {
     return epoch;
+  }
+
+  /// What the node's clients ask for. Unlike the rest, their threads write it, and the node reads
+  /// it.
+  public TrafficMeter traffic() {
+    return traffic;
   }
 
   /// Whether the node's sockets are bound.

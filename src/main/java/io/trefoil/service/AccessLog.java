@@ -69,7 +69,7 @@ public class AccessLog {
   /// @param wish the admin command as it was understood, such as `decommission node-2`
   /// @param work carries it out; it fails with a [ProblemException] if it is not done
   public <T> Uni<T> audit(Caller caller, String wish, Supplier<Uni<T>> work) {
-    String who = "%s at %s".formatted(printable(caller.described()), caller.origin().address());
+    String who = who(caller);
     AUDIT.infof("%s asks: %s", who, printable(wish));
     return Uni.createFrom()
         .deferred(work::get)
@@ -79,6 +79,15 @@ public class AccessLog {
                 AUDIT.infof(
                     "%s has asked: %s. Outcome: %s",
                     who, printable(wish), printable(outcome(failure, isCancelled))));
+  }
+
+  /// Logs that a client begins to work on many keys.
+  void begins(Caller caller, String wish) {
+    AUDIT.infof("%s begins to %s", who(caller), printable(wish));
+  }
+
+  private static String who(Caller caller) {
+    return "%s at %s".formatted(printable(caller.described()), caller.origin().address());
   }
 
   private static String outcome(Throwable failure, boolean isCancelled) {

@@ -9,6 +9,7 @@ import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -115,6 +116,21 @@ public final class Caller {
   /// one client. So are callers without a name that come from the same [ClientNetwork].
   public String client() {
     return client;
+  }
+
+  /// The name of its token, or else its address. That is how operators know it.
+  public String publicName() {
+    return hasToken() ? client : host();
+  }
+
+  /// Its address without the port.
+  String host() {
+    return Objects.toString(origin.address().hostAddress(), "this machine");
+  }
+
+  /// Its name in the rankings of traffic, which tell the machines that share a token apart.
+  String nameAndHost() {
+    return hasToken() ? client + " at " + host() : host();
   }
 
   /// Mixes the caller's name into the request's Idempotency-Key. Otherwise two clients that choose

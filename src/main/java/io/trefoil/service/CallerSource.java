@@ -7,11 +7,32 @@ final class CallerSource implements Source {
 
   private final Caller caller;
   private final boolean acceptsLongerTimeout;
+  private final long beganNanos = System.nanoTime();
   private volatile boolean hasLeft;
+
+  /// When an operation last left the node's queue.
+  private volatile long admittedNanos = beganNanos;
+
+  /// How long the rate limit has delayed the request.
+  long delayMillis;
 
   CallerSource(Caller caller, boolean acceptsLongerTimeout) {
     this.acceptsLongerTimeout = acceptsLongerTimeout;
     this.caller = caller;
+  }
+
+  Caller caller() {
+    return caller;
+  }
+
+  /// The time since the request arrived.
+  long micros() {
+    return (System.nanoTime() - beganNanos) / 1_000;
+  }
+
+  /// How much of that time it has waited for the rate limit and in the node's queue.
+  long waitedMillis() {
+    return Math.max(delayMillis, (admittedNanos - beganNanos) / 1_000_000);
   }
 
   /// Nobody waits for the outcome any more.
@@ -42,5 +63,6 @@ final class CallerSource implements Source {
   @Override
   public void waiting(int change) {
     caller.waitingOperations.addAndGet(change);
+    admittedNanos = System.nanoTime();
   }
 }

@@ -151,12 +151,12 @@ public final class KeyCursor implements AutoCloseable {
   }
 
   /// Counts the keys and folders.
-  public Uni<Long> count() {
+  public Uni<KeyCount> count() {
     boolean isOfAll = level.hasAllKeys() && after.isEmpty() && left == Integer.MAX_VALUE;
     return service.rates.await(
         caller.client(),
         1,
-        _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(0));
+        _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(KeyCount.NONE));
   }
 
   @Override
@@ -164,12 +164,12 @@ public final class KeyCursor implements AutoCloseable {
     place.close();
   }
 
-  private Uni<Long> count(long before) {
+  private Uni<KeyCount> count(KeyCount before) {
     if (isLate()) {
       return Uni.createFrom().failure(TotalCount.late());
     }
     return part()
-        .map(keys -> before + keys.size())
+        .map(keys -> before.plus(KeyCount.of(keys, key -> level.folderOf(key).isPresent())))
         .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
   }
 
@@ -263,9 +263,10 @@ public final class KeyCursor implements AutoCloseable {
 
   /// Asks the node for one page, and records the partitions that the page leaves out.
   Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most, long timeoutMillis) {
+    Uni<KeysView> page = service.node.keys(scope, behind, most, timeoutMillis, query.isPartial());
     return service
-        .node
-        .keys(scope, behind, most, timeoutMillis, query.isPartial())
+        .traffic()
+        .timed(caller, "list", level.prefix(), KeyCursor::bytesOf, page)
         .invoke(
             view -> {
               if (view.failure().isPresent()) {
@@ -273,6 +274,12 @@ public final class KeyCursor implements AutoCloseable {
               }
               unavailable = unavailable.plus(view.unavailable());
             });
+  }
+
+  private static long bytesOf(KeysView page) {
+    return page.keys().stream()
+        .mapToLong(key -> key.key().bytes() + key.value().map(it -> it.bytes().length).orElse(0))
+        .sum();
   }
 
   private void advance(int keys, Optional<Key> last) {

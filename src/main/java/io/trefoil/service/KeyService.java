@@ -6,6 +6,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.BroadcastResult;
@@ -80,6 +81,7 @@ public class KeyService {
   /// The answer to a batch or listing is full when its values have this many bytes.
   final int answerBytes;
 
+  private final TrafficRecorder traffic;
   private final Refusals overloads = new Refusals("operations-at-once");
   private final Duration idempotencyTime;
   private final Intake intake;
@@ -91,6 +93,7 @@ public class KeyService {
   KeyService(NodeFacade node, Vertx vertx, ClientMemory memory, TrefoilSettings settings) {
     LimitSettings limits = settings.limits();
     this.node = node;
+    this.traffic = new TrafficRecorder(node.meter());
     this.vertx = vertx;
 
     this.memory = memory;
@@ -115,6 +118,11 @@ public class KeyService {
   @Singleton
   static ClientMemory memoryOfThisProcess() {
     return ClientMemory.of(MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heap());
+  }
+
+  /// Takes the refusals of requests, which only their protocol sees.
+  public TrafficRecorder traffic() {
+    return traffic;
   }
 
   /// Gives `work` an empty hold in the budget for requests, which it grows as the request's body
@@ -186,7 +194,11 @@ public class KeyService {
   /// Sends a request to all nodes, at the caller's rate. The caller's rights for its content must
   /// have been checked.
   public Uni<BroadcastResult> broadcast(Caller caller, Value request) {
-    return atRate(caller, () -> node.broadcast(request));
+    return atRate(
+        caller,
+        () ->
+            traffic.timed(
+                caller, "publish", "", _ -> request.bytes().length, node.broadcast(request)));
   }
 
   /// The maximum number of commands to combine in one operation. With more, the rate limit would
@@ -211,25 +223,33 @@ public class KeyService {
       Caller caller, Request request, int count, boolean acceptsLongerTimeout) {
     var source = new CallerSource(caller, acceptsLongerTimeout);
     if (caller.isWarmUp()) {
-      return send(caller, source, request);
+      return send(caller, source, request, count);
     }
     return rates.await(
         caller.client(),
         count,
-        waited ->
-            waited < request.timeoutMillis()
-                ? send(
-                    caller, source, caller.scoped(request).within(request.timeoutMillis() - waited))
-                : rates.refuse(caller.client()));
+        waited -> {
+          source.delayMillis = waited;
+          return waited < request.timeoutMillis()
+              ? send(
+                  caller,
+                  source,
+                  caller.scoped(request).within(request.timeoutMillis() - waited),
+                  count)
+              : rates.refuse(caller.client());
+        });
   }
 
-  private Uni<Outcome> send(Caller caller, CallerSource source, Request request) {
+  private Uni<Outcome> send(Caller caller, CallerSource source, Request request, int count) {
     return node.execute(request, source)
         .onCancellation()
         .invoke(source::leave)
         .invoke(
             outcome -> {
               countRefusal(caller, outcome);
+              if (!caller.isWarmUp()) {
+                traffic.ended(source, request, count, outcome);
+              }
               if (isRead(request)) {
                 memory.admitAnswer(caller.client(), outcome.foundBytes() + outcome.replyBytes());
               }
@@ -413,7 +433,25 @@ public class KeyService {
         caller,
         () ->
             withMemory(
-                caller, share -> share.await().chain(() -> node.snapshot(request)).map(answer)));
+                caller,
+                share ->
+                    share
+                        .await()
+                        .chain(
+                            () ->
+                                traffic.timed(
+                                    caller,
+                                    "snapshot",
+                                    "",
+                                    KeyService::bytesOfPage,
+                                    node.snapshot(request)))
+                        .map(answer)));
+  }
+
+  private static long bytesOfPage(Outcome outcome) {
+    return outcome instanceof Outcome.SnapshotPage(var records, _)
+        ? records.values().stream().mapToLong(Record::valueBytes).sum()
+        : 0;
   }
 
   /// Asks each replica of a key what it holds. Needs the role `reader` for the key.
@@ -469,7 +507,13 @@ public class KeyService {
             source)
         .onCancellation()
         .invoke(source::leave)
-        .invoke(outcomes -> outcomes.forEach(each -> countRefusal(caller, each)));
+        .invoke(
+            outcomes -> {
+              outcomes.forEach(each -> countRefusal(caller, each));
+              if (!caller.isWarmUp()) {
+                traffic.ended(source, requests, outcomes);
+              }
+            });
   }
 
   private void countRefusal(Caller caller, Outcome outcome) {

@@ -19,7 +19,8 @@ final class Refusals {
   private static final Logger LOG = Logger.getLogger(Refusals.class);
 
   /// A client that meets one of these limits asks faster than it may, however idle the node is.
-  private static final Set<String> RATES = Set.of("operations-per-second", "scrapes-per-second");
+  private static final Set<String> RATES =
+      Set.of("operations-per-second", "scrapes-per-second", "bulk-operations-per-second");
 
   private final Counter overloaded;
   private final String limit;

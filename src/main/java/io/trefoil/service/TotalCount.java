@@ -28,25 +28,25 @@ final class TotalCount {
     this.endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
   }
 
-  /// The number of keys. Fails with a [ProblemException].
-  Uni<Long> count() {
+  /// The number and the size of the keys. Fails with a [ProblemException].
+  Uni<KeyCount> count() {
     return page(0, Optional.empty())
         .flatMap(
             first ->
                 Multi.createFrom()
                     .range(0, first.partitions())
                     .onItem()
-                    .transformToUni(partition -> count(partition, Optional.empty(), 0))
+                    .transformToUni(partition -> count(partition, Optional.empty(), KeyCount.NONE))
                     .merge(AT_ONCE)
                     .collect()
-                    .with(Collectors.summingLong(Long::longValue)));
+                    .with(Collectors.reducing(KeyCount.NONE, KeyCount::plus)));
   }
 
-  private Uni<Long> count(int partition, Optional<Key> after, long before) {
+  private Uni<KeyCount> count(int partition, Optional<Key> after, KeyCount before) {
     return page(partition, after)
         .flatMap(
             view -> {
-              long count = before + view.keys().size();
+              KeyCount count = before.plus(KeyCount.of(view.keys(), _ -> false));
               return view.next().isPresent()
                   ? count(partition, view.next(), count)
                   : Uni.createFrom().item(count);

@@ -142,6 +142,11 @@ public final class FakeStore implements AutoCloseable {
         answer(exchange, 200, ("{\"id\":\"" + clusterId + "\"}").getBytes(StandardCharsets.UTF_8));
         return;
       }
+      if (exchange.getRequestURI().getPath().equals("/v1/kv:announce")) {
+        // It uses up no answer, and is not among the requests.
+        answer(exchange, 204, new byte[0]);
+        return;
+      }
       requests.add(described(exchange));
       Reply reply =
           failingOperations.getOrDefault(

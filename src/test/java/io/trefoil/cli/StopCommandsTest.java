@@ -40,6 +40,7 @@ class StopCommandsTest {
   @Test
   void aMemberThatCanBeSparedMayBeStopped() {
     next(204, "");
+    next(204, "");
     long begun = System.nanoTime();
     assertEquals(0, run("prepare-stop", "node 2", "--wait", "7"));
     long used = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
@@ -48,29 +49,39 @@ class StopCommandsTest {
     String path = "POST /v1/cluster/members/node%202:prepare-stop?timeout=";
     assertTrue(
         LongStream.rangeClosed(Math.max(1, 7 - used), 7)
-            .anyMatch(left -> store.requests().equals(List.of(path + left + "s"))),
+            .anyMatch(left -> store.requests().getLast().equals(path + left + "s")),
         store.requests().toString());
   }
 
   @Test
   void aNodeIsNeverAskedToWaitLongerThanItCan() {
     next(204, "");
+    next(204, "");
     assertEquals(0, run("prepare-stop", "n", "--wait", "300"));
-    assertEquals(List.of("POST /v1/cluster/members/n:prepare-stop?timeout=60s"), store.requests());
+    assertEquals(
+        List.of(
+            "POST /v1/cluster/members/n:prepare-stop?dry-run=true",
+            "POST /v1/cluster/members/n:prepare-stop?timeout=60s"),
+        store.requests());
   }
 
   @ParameterizedTest
   @CsvSource({"not-safe-to-stop,none", "steward-silent,unknown"})
   void anAnswerThatMayChangeIsAskedForAgain(String problem, String outcome) throws IOException {
+    store.next(Reply.problem(503, "not-safe-to-stop", "none", "Another member is away."));
     store.next(Reply.problem(503, problem, outcome, "It is needed."));
     next(204, "");
     assertEquals(0, run("prepare-stop", "n", "--wait", "300", "--json"));
-    assertEquals(2, store.requests().size());
+    assertEquals(3, store.requests().size());
+    assertEquals(
+        "trefoil: waiting: Another member is away.\ntrefoil: waiting: It is needed.\n",
+        captured.err());
     assertEquals("done", new ObjectMapper().readTree(captured.out()).path("outcome").asText());
   }
 
   @Test
   void aMemberStillNeededAfterTheWaitIsReportedWithTheNodesExplanation() {
+    next(204, "");
     store.next(Reply.problem(503, "not-safe-to-stop", "none", "It is needed."));
     store.next(Reply.problem(503, "not-safe-to-stop", "none", "It is needed."));
     assertEquals(3, run("prepare-stop", "n", "--wait", "1"));
@@ -80,8 +91,9 @@ class StopCommandsTest {
   @Test
   void aMemberThatIsNoneIsAskedForOnce() {
     store.next(Reply.problem(404, "no-such-member", "refused", "No such member."));
+    store.next(Reply.problem(404, "no-such-member", "refused", "No such member."));
     assertEquals(1, run("prepare-stop", "n", "--wait", "60"));
-    assertEquals(1, store.requests().size());
+    assertEquals(2, store.requests().size(), "a dry run and the request");
   }
 
   @Test
@@ -111,6 +123,16 @@ class StopCommandsTest {
     next(200, UNSTABLE.replace("false", "true").replace("4", "5"));
     assertEquals(0, run("await-stable", "--wait", "300"));
     assertEquals("stable, with cluster map 5\n", captured.out());
+  }
+
+  @Test
+  void whatIsWaitedForIsSaidOnceUntilItChanges() {
+    for (String message : List.of("n1 is dead.", "n1 is dead.", "n2 is dead.")) {
+      next(200, "{\"stable\":false,\"summary\":{\"message\":\"" + message + "\"}}");
+    }
+    next(200, UNSTABLE.replace("false", "true"));
+    assertEquals(0, run("await-stable", "--wait", "300"));
+    assertEquals("trefoil: waiting: n1 is dead.\ntrefoil: waiting: n2 is dead.\n", captured.err());
   }
 
   @Test

@@ -43,6 +43,7 @@ import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.runtime.view.TrafficView;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -223,6 +224,11 @@ public class FakeFacade extends NodeFacade {
   @Override
   public Uni<StatsView> stats() {
     return unlessItFails(Optional.of(ExampleViews.STATS));
+  }
+
+  @Override
+  public Uni<TrafficView> traffic() {
+    return unlessItFails(Optional.of(ExampleViews.TRAFFIC));
   }
 
   @Override

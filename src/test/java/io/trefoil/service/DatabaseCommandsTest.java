@@ -81,6 +81,7 @@ class DatabaseCommandsTest {
             tokens,
             null,
             log,
+            new BulkAnnouncements(node, log, vertx),
             null,
             null,
             null);

@@ -66,7 +66,7 @@ class FullMemoryTest {
           memory,
           TestServices.settings(Map.of()));
   private final Caller caller =
-      new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, null, () -> true, null);
+      new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, TestServices.ORIGIN, () -> true, null);
   private final Budget.Hold unread = memory.answers().take(caller.client(), 32 << 20);
 
   @AfterEach

@@ -79,7 +79,8 @@ class KeyServiceTest {
             .map(
                 read -> new KeyService.Item(read.within(timeoutMillis), answers::add, answers::add))
             .toList();
-    var caller = new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, null, () -> true, null);
+    var caller =
+        new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, TestServices.ORIGIN, () -> true, null);
 
     new KeyService(node, vertx, ClientMemory.of(256 << 20), TestServices.settings(Map.of()))
         .batch(caller, items, () -> Uni.createFrom().voidItem())

@@ -9,6 +9,7 @@ import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -17,6 +18,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public final class TestServices {
 
   private TestServices() {}
+
+  /// A client on this machine.
+  static final Caller.Origin ORIGIN =
+      new Caller.Origin(SocketAddress.inetSocketAddress(1, "127.0.0.1"), () -> "a test");
 
   /// The default settings, with some changed.
   public static TrefoilSettings settings(Map<String, String> changed) {
@@ -46,6 +51,7 @@ public final class TestServices {
         tokens,
         null,
         log,
+        new BulkAnnouncements(node, log, vertx),
         node,
         broker,
         new Sentinel(node, broker));

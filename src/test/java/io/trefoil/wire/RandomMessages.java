@@ -31,6 +31,9 @@ import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
+import io.trefoil.core.model.report.NodeTraffic;
+import io.trefoil.core.model.report.NodeTraffic.Incident;
+import io.trefoil.core.model.report.NodeTraffic.Usage;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.table.EarlierRun;
@@ -151,7 +154,16 @@ public final class RandomMessages {
         new NodeLoad(6_000, 5, 4, 3, 95, 100, 300 << 20, 8L << 30),
         List.of(
             new BlockedPeer(values.node(), IpProtocol.TCP),
-            new BlockedPeer(values.node(), IpProtocol.UDP)));
+            new BlockedPeer(values.node(), IpProtocol.UDP)),
+        true,
+        Optional.of(
+            new NodeTraffic(
+                55_000,
+                new Usage("", 9, 8, 7),
+                List.of(new Usage("a", 6, 5, 4)),
+                List.of(new Usage("shop", 3, 2, 1)),
+                List.of(new Incident(1, "shop", "read", "a", "It waited.", 300_000, 2)),
+                List.of(new Incident(2, "shop", "PUT /v1/kv", "b", "It is large.", 0, 1)))));
   }
 
   /// The next message with a header of its own.

@@ -47,7 +47,7 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
   }
 
   /** All keys are counted in one request, which is much faster than pages. */
-  static long count(Trefoil store, String prefix, ListOptions options) {
+  static Size size(Trefoil store, String prefix, ListOptions options) {
     ListOptions counting = options.with("count", "true");
     long seconds =
         Math.max(
@@ -63,7 +63,9 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
                         .with(HttpCall.DEADLINE, seconds + "s")
                         .taking(Duration.ofSeconds(seconds)))
             : new Pages(store, prefix, sized(counting, 10_000), call -> call.expecting("count"));
-    return StreamSupport.stream(pages, false).mapToLong(page -> page.get("count").asLong()).sum();
+    return StreamSupport.stream(pages, false)
+        .map(page -> new Size(page.get("count").asLong(), page.path("bytes").asLong()))
+        .reduce(new Size(0, 0), (a, b) -> new Size(a.keys() + b.keys(), a.bytes() + b.bytes()));
   }
 
   private static ListOptions sized(ListOptions options, int keys) {

@@ -438,13 +438,22 @@ public final class Trefoil implements AutoCloseable {
 
   /** Like {@link #count(String)}, with options. With a delimiter, each folder counts as one key. */
   public long count(String prefix, ListOptions options) {
-    return Pages.count(this, prefix, options);
+    return size(prefix, options).keys();
+  }
+
+  /**
+   * Like {@link #count(String, ListOptions)}, but also gives the bytes of the keys and their
+   * values. With a delimiter, the contents of folders are not included.
+   */
+  public Size size(String prefix, ListOptions options) {
+    return Pages.size(this, prefix, options);
   }
 
   /**
    * Deletes the keys that begin with a prefix, page by page. This is not atomic. Keys that are
    * written meanwhile may stay, and the keys of held locks ({@link ListedKey#isLock}) always stay.
    * After an exception some keys may already be deleted; call the method again to delete the rest.
+   * The cluster's audit log gets a line with this client and the prefix.
    *
    * @return the number of deleted keys
    * @throws IllegalArgumentException if the prefix is empty
@@ -453,6 +462,7 @@ public final class Trefoil implements AutoCloseable {
     if (prefix.isEmpty()) {
       throw new IllegalArgumentException("an empty prefix would delete all keys");
     }
+    send(HttpCall.announcement("delete", prefix));
     return Pages.keys(this, prefix, ListOptions.defaults())
         .map(
             page ->

@@ -251,8 +251,12 @@ class TrefoilTest extends StandIns {
         {"keys":[{"key":"locks/held","expires":"2999-01-01T00:00:00Z"},{"key":"locks/data"}]}
         """;
     StandIn node =
-        node(Reply.done(page), Reply.done("{\"outcomes\":[{\"status\":204,\"version\":\"v\"}]}"));
+        node(
+            Reply.done(""),
+            Reply.done(page),
+            Reply.done("{\"outcomes\":[{\"status\":204,\"version\":\"v\"}]}"));
     assertEquals(1, open(builder(node)).deletePrefix("lo"));
-    assertFalse(node.seen.get(1).body().contains("locks/held"));
+    assertEquals("/v1/kv:announce?action=delete&prefix=lo", node.seen.getFirst().target());
+    assertFalse(node.seen.get(2).body().contains("locks/held"));
   }
 }

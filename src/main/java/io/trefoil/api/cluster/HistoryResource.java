@@ -9,6 +9,10 @@ import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.runtime.view.TrafficView;
+import io.trefoil.runtime.view.Viewer;
+import io.trefoil.service.Authenticator;
+import io.trefoil.service.Caller;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -18,7 +22,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import java.util.List;
 
-/// The recent past of the whole cluster. It names no key, so every reader may see it.
+/// The recent past of the whole cluster. Every reader may see it, but only with the names that its
+/// [Viewer] may know.
 @Singleton
 @Path(ClusterResource.ROOT)
 public class HistoryResource {
@@ -26,10 +31,12 @@ public class HistoryResource {
   private static final String AFTER = "after";
 
   private final NodeFacade node;
+  private final Authenticator tokens;
 
   @Inject
-  HistoryResource(NodeFacade node) {
+  HistoryResource(NodeFacade node, Authenticator tokens) {
     this.node = node;
+    this.tokens = tokens;
   }
 
   /// Returns rates and latencies of the last five minutes.
@@ -37,6 +44,13 @@ public class HistoryResource {
   @Path("stats")
   public Uni<StatsView> stats() {
     return node.stats();
+  }
+
+  /// Returns the busiest keys and clients, and the latest slow and refused requests.
+  @GET
+  @Path("traffic")
+  public Uni<TrafficView> traffic(@Context RoutingContext http) {
+    return node.traffic().map(view -> view.seenBy(viewerOf(http)));
   }
 
   /// Returns the latest events and admin commands.
@@ -49,8 +63,15 @@ public class HistoryResource {
       throw ProblemException.badRequest(
           "The query parameter after must be the number 'last' of an earlier answer.");
     }
-    boolean isOperator = Callers.of(http).may(Need.of(Role.OPERATOR));
-    return node.timeline(Long.parseLong(after))
-        .map(view -> isOperator ? view : view.withoutClients());
+    return node.timeline(Long.parseLong(after)).map(view -> view.seenBy(viewerOf(http)));
+  }
+
+  /// Only operators see other clients. Without tokens, everybody does: clients are only addresses
+  /// then, and nobody could log in to the console as an operator.
+  private Viewer viewerOf(RoutingContext http) {
+    Caller caller = Callers.of(http);
+    return new Viewer(
+        key -> caller.may(Need.of(Role.READER, key)),
+        !tokens.isNeeded() || caller.may(Need.of(Role.OPERATOR)));
   }
 }

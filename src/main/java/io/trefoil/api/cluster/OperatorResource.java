@@ -11,7 +11,6 @@ import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.service.AccessLog;
-import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
@@ -24,7 +23,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -93,10 +91,7 @@ public class OperatorResource {
   }
 
   private static String clientOf(RoutingContext http) {
-    Caller caller = Callers.of(http);
-    return caller.hasToken()
-        ? caller.client()
-        : Objects.toString(http.request().remoteAddress().hostAddress(), "this machine");
+    return Callers.of(http).publicName();
   }
 
   /// Changes the number of replicas of each key.

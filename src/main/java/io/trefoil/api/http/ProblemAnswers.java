@@ -1,8 +1,10 @@
 package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -11,6 +13,7 @@ import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /// Makes HTTP answers from problems: RFC 9457 problem JSON, and the headers that belong to it.
@@ -26,17 +30,34 @@ import org.jboss.logging.Logger;
 public class ProblemAnswers {
 
   private static final Logger LOG = Logger.getLogger(ProblemAnswers.class);
+  private static final Pattern ROUTE = Pattern.compile("(?s)^(/[^/]*/[^/]*).*");
+
   private static final String RETRY_SECONDS = "1";
 
+  /// The name under which a request's context has its key.
+  private static final String KEY = "trefoil.key";
+
   private final NodeFacade node;
+  private final KeyService service;
 
   /// Names by id. The name of an id never changes.
   private final Map<NodeId, String> names = new ConcurrentHashMap<>();
 
   /// Answers that use the names of nodes from this node's view of the cluster.
   @Inject
-  ProblemAnswers(NodeFacade node) {
+  ProblemAnswers(NodeFacade node, KeyService service) {
     this.node = node;
+    this.service = service;
+  }
+
+  /// Notes the key or prefix of a request, for the record of its refusal.
+  public static void nameKey(RoutingContext http, String key) {
+    http.put(KEY, key);
+  }
+
+  /// Answers a request that has failed, and that the framework does not route to a resource.
+  public void fail(RoutingContext http, Throwable failure) {
+    send(http.response(), problemOf(http, failure));
   }
 
   /// The answer to a request that had this problem.
@@ -72,11 +93,20 @@ public class ProblemAnswers {
         "'%s' does not support %s.".formatted(path, request.method()));
   }
 
-  /// The problem of a request that failed. If the reason is a defect of the program, it is logged
-  /// and not sent to the client.
-  public static Problem problemOf(Throwable failure, HttpServerRequest http) {
+  /// The problem of a request that failed. A refusal for a limit is recorded. If the reason is a
+  /// defect of the program, it is logged and not sent to the client.
+  public Problem problemOf(RoutingContext context, Throwable failure) {
+    HttpServerRequest http = context.request();
     return switch (failure) {
-      case ProblemException refusal -> refusal.problem();
+      case ProblemException refusal -> {
+        // The rest of the path may be a key.
+        String request = http.method() + " " + ROUTE.matcher(http.path()).replaceFirst("$1");
+        Callers.find(context)
+            .ifPresent(
+                caller ->
+                    service.traffic().refused(caller, request, context.get(KEY, ""), refusal));
+        yield refusal.problem();
+      }
       case ReplyException silence -> unanswered(silence, http);
       default -> {
         LOG.errorf(failure, "%s %s failed", http.method(), http.uri());

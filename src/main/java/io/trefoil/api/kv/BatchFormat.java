@@ -43,7 +43,10 @@ final class BatchFormat {
             ? text(body).lines().filter(line -> !line.isBlank()).limit(maxOperations + 1L).toList()
             : elements(body);
     if (operations.isEmpty() || operations.size() > maxOperations) {
-      throw ProblemException.badRequest(wrongCount.formatted(operations.size(), maxOperations));
+      String detail = wrongCount.formatted(operations.size(), maxOperations);
+      throw operations.isEmpty()
+          ? ProblemException.badRequest(detail)
+          : ProblemException.tooMany(detail);
     }
     return operations;
   }

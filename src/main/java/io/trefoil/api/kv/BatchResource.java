@@ -90,20 +90,26 @@ public class BatchResource {
       try {
         BatchOperation operation =
             BatchOperation.parse(format.objectOf(texts.get(i)), options, limits);
-        Consumer<Outcome> executed = outcome -> results.set(index, answer(operation, outcome));
+        Consumer<Outcome> executed =
+            outcome -> results.set(index, answer(caller, operation, outcome));
         items.add(new KeyService.Item(operation.request(), executed, refused));
       } catch (ProblemException malformed) {
-        refused.accept(malformed.problem());
+        results.set(index, failure(caller, "", malformed));
       }
     }
     return service.batch(caller, items, () -> Uni.join().all(results).andFailFast().map(form));
   }
 
-  private Uni<JsonObject> answer(BatchOperation operation, Outcome outcome) {
+  private Uni<JsonObject> answer(Caller caller, BatchOperation operation, Outcome outcome) {
     try {
       return Uni.createFrom().item(operation.answer(outcome));
     } catch (ProblemException problem) {
-      return answers.document(problem.problem());
+      return failure(caller, operation.request().operation().key().text(), problem);
     }
+  }
+
+  private Uni<JsonObject> failure(Caller caller, String key, ProblemException problem) {
+    service.traffic().refused(caller, "POST " + ROOT, key, problem);
+    return answers.document(problem.problem());
   }
 }

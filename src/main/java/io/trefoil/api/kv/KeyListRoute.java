@@ -62,6 +62,7 @@ public class KeyListRoute {
   /// Answers a request, or throws a [ProblemException].
   public void handle(RoutingContext http) {
     ListQuery query = ListQuery.of(http, mostKeys);
+    ProblemAnswers.nameKey(http, query.keys().level().prefix());
     KeyCursor keys = service.list(Callers.of(http), query.keys());
     http.addEndHandler(_ -> keys.close());
     switch (query.form()) {
@@ -72,7 +73,13 @@ public class KeyListRoute {
               keys.count()
                   .chain(
                       n ->
-                          end(keys).map(end -> new ListDocument("keys").end(end.put("count", n)))));
+                          end(keys)
+                              .map(
+                                  end ->
+                                      new ListDocument("keys")
+                                          .end(
+                                              end.put("count", n.keys())
+                                                  .put("bytes", n.bytes())))));
       case LINES -> stream(http, keys);
     }
   }
@@ -98,7 +105,7 @@ public class KeyListRoute {
         .subscribe()
         .with(
             json -> response.putHeader(HttpHeaders.CONTENT_TYPE, JSON).end(json),
-            failure -> answers.send(response, ProblemAnswers.problemOf(failure, http.request())));
+            failure -> answers.fail(http, failure));
   }
 
   private static JsonObject json(KeyCursor.Entry entry) {
@@ -173,7 +180,7 @@ public class KeyListRoute {
 
   private void breakOff(RoutingContext http, KeyCursor keys, Throwable failure) {
     HttpServerResponse response = http.response();
-    Problem problem = ProblemAnswers.problemOf(failure, http.request());
+    Problem problem = answers.problemOf(http, failure);
     if (response.headWritten()) {
       answers
           .document(problem)

@@ -74,14 +74,10 @@ public class KeyValueRoute {
   ///
   /// @throws ProblemException if it is refused at once
   public void handle(RoutingContext http) {
-    HttpServerRequest request = http.request();
     Cancellable work =
         answer(http)
             .subscribe()
-            .with(
-                http.response()::end,
-                failure ->
-                    problems.send(http.response(), ProblemAnswers.problemOf(failure, request)));
+            .with(http.response()::end, failure -> problems.fail(http, failure));
     if (!http.response().ended()) {
       http.addEndHandler(_ -> work.cancel());
     }
@@ -99,6 +95,7 @@ public class KeyValueRoute {
     RequestTarget target = RequestTarget.of(http);
     var parameters = QueryParameters.parse(target.query(), known);
     Key key = KeyEncoding.parse(target, ROOT, parameters);
+    ProblemAnswers.nameKey(http, key.text());
     MultiMap headers = http.request().headers();
     return switch (method) {
       case "POST" -> post(http, key, parameters);

@@ -3,6 +3,7 @@ package io.trefoil.api.kv;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.Conditions;
+import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.QueryParameters;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
@@ -15,7 +16,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.TrefoilSettings;
-import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
@@ -62,7 +62,7 @@ public class TransactionResource {
   public Uni<Response> run(@Context RoutingContext context) {
     RequestOptions options = optionsOf(context.request().headers());
     QueryParameters.parse(RequestTarget.of(context).query(), List.of());
-    Function<Value, Uni<? extends Response>> work = body -> run(body, options, Callers.of(context));
+    Function<Value, Uni<? extends Response>> work = body -> run(body, options, context);
     return ValueBody.isCostly(context.request())
         ? ValueBody.useInTurn(context, service, limits.batchBytes(), options.timeoutMillis(), work)
         : ValueBody.use(context, service, limits.batchBytes(), work);
@@ -81,14 +81,15 @@ public class TransactionResource {
     return options;
   }
 
-  private Uni<Response> run(Value body, RequestOptions options, Caller caller) {
+  private Uni<Response> run(Value body, RequestOptions options, RoutingContext http) {
     var transaction = new OperationList(parse(body, options));
+    ProblemAnswers.nameKey(http, transaction.key().text());
     if (transaction.bytes() > Operation.Transaction.MAX_WRITE_BYTES) {
       throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
     }
     Function<List<JsonObject>, Response> form = BatchFormat.answerTo(body);
     return service
-        .transact(caller, options.request(transaction))
+        .transact(Callers.of(http), options.request(transaction))
         .map(
             outcome ->
                 (Outcome.Transacted) OutcomeProblems.definite(outcome, transaction.mayWrite()))

@@ -81,6 +81,7 @@ public final class BackupCommand extends ResultCommand {
       throws IOException, InterruptedException {
     Optional<BackupFolder.Start> unfinished =
         folder.unfinished(cluster.state().origin(), options.prefix());
+    cluster.announce("backup", options.prefix());
     if (!resume) {
       unfinished.ifPresent(before -> cluster.free(before.snapshot()));
     }

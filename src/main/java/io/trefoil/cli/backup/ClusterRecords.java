@@ -103,6 +103,13 @@ public final class ClusterRecords {
     return new ClusterState(origin, view.path("epoch").asLong());
   }
 
+  /// Tells the cluster's audit log of a backup or a restore, before it begins.
+  ///
+  /// @param action `backup` or `restore`
+  void announce(String action, String prefix) {
+    done(client.send(HttpCall.announcement(action, prefix)));
+  }
+
   /// Takes a snapshot. If an answer is lost, the cluster frees that snapshot after a while.
   Snapshot takeSnapshot() {
     HttpCall call = HttpCall.post(SNAPSHOTS, "").repeated(HttpCall.Repeat.READ);

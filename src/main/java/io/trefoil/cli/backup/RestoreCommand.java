@@ -133,9 +133,13 @@ public final class RestoreCommand extends ResultCommand {
 
   private ExitCode restore(Backup backup, int clients) throws IOException, InterruptedException {
     try (Trefoil client = nodes.bulk(options.retryTimeout())) {
-      SourceCluster target = options.cluster(client).state().origin();
+      ClusterRecords cluster = options.cluster(client);
+      SourceCluster target = cluster.state().origin();
       requireSameName(backup.manifest().origin(), target);
       String prefix = options.prefix();
+      // A token that is limited to the backup's prefix may restore all of that backup.
+      String saved = backup.manifest().prefix();
+      cluster.announce("restore", saved.startsWith(prefix) ? saved : prefix);
       Throttle throttle = new Throttle(clients, Transport.MAX_OPERATIONS);
       var settings =
           new RecordPipeline.Settings(

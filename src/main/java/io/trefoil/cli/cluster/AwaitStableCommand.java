@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
     name = "await-stable",
     header = "Wait until every key has all its replicas, and they are equal.",
     description =
-        "Waits until a node reports that the cluster is stable. If that takes too long, it prints"
+        "Waits until a node reports that the cluster is stable, and says on standard error what"
+            + " it waits for. If that takes too long, it prints"
             + " the state of the partitions and ends with exit code 3.",
     footer = {
       "  trefoil await-stable --wait 600",
@@ -52,33 +53,40 @@ public final class AwaitStableCommand extends ResultCommand {
   /// because nodes may be restarting.
   private JsonNode await() throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+    var report = new WaitReport(console);
     while (true) {
       CommandFailedException failure;
+      String why;
       try {
         JsonNode view = nodes.json(HttpCall.get("/v1/cluster"), "stable");
         if (view.path("stable").asBoolean()) {
           return view;
         }
         failure = unstable(view);
+        why = textOf(view.path("summary"), "message", "reason");
       } catch (CommandFailedException e) {
         failure = e;
+        why = e.getMessage();
       }
       if (failure.exitCode() != ExitCode.NOT_DONE
           || System.nanoTime() + POLL_INTERVAL.toNanos() >= end) {
         throw failure;
       }
+      report.waiting(why);
       Thread.sleep(POLL_INTERVAL);
     }
   }
 
+  private static String textOf(JsonNode summary, String... fields) {
+    return Stream.of(fields)
+        .filter(summary::hasNonNull)
+        .map(field -> JsonTable.text(summary.get(field)))
+        .collect(Collectors.joining(" "));
+  }
+
   private CommandFailedException unstable(JsonNode view) {
     String partitions = String.join("", JsonTable.lines(view, List.of("partitions")));
-    JsonNode summary = view.path("summary");
-    String why =
-        Stream.of("message", "reason", "advice")
-            .filter(summary::hasNonNull)
-            .map(field -> " " + JsonTable.text(summary.get(field)))
-            .collect(Collectors.joining("", ".", ""));
+    String why = (". " + textOf(view.path("summary"), "message", "reason", "advice")).strip();
     return new CommandFailedException(
         ExitCode.NOT_DONE,
         "not stable after " + waitSeconds + " s; " + partitions.replace("  ", " ") + why);

@@ -8,7 +8,6 @@ import io.trefoil.cli.console.TextWidth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -31,7 +30,6 @@ final class ClusterText {
           "damaged",
           "outdated",
           "awaited");
-  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
 
   private ClusterText() {}
 
@@ -40,13 +38,12 @@ final class ClusterText {
   /// @param commands completes the commands that a text suggests
   static List<String> lines(JsonNode view, UnaryOperator<String> commands) {
     JsonNode summary = view.path("summary");
-    List<String> lines =
-        new ArrayList<>(TextWidth.wrap("", JsonTable.text(summary.path("message"))));
-    lines.addAll(TextWidth.wrap("Why:   ", commands.apply(JsonTable.text(summary.path("reason")))));
-    lines.addAll(TextWidth.wrap("To do: ", commands.apply(JsonTable.text(summary.path("advice")))));
-    if (!lines.isEmpty()) {
-      lines.add("");
-    }
+    List<String> lines = new ArrayList<>(finding(summary, "", commands));
+    summary
+        .path("problems")
+        .valueStream()
+        .skip(1)
+        .forEach(problem -> lines.addAll(finding(problem, "Also:  ", commands)));
     lines.addAll(members(view.path("members").deepCopy()).fittedLines());
     lines.add("");
     List<String> joins = joins(view.path("activities"));
@@ -55,6 +52,18 @@ final class ClusterText {
       lines.add("");
     }
     lines.addAll(JsonTable.lines(facts(view.deepCopy()), FIELDS));
+    return lines;
+  }
+
+  /// One paragraph, with the empty line after it.
+  private static List<String> finding(JsonNode json, String label, UnaryOperator<String> commands) {
+    List<String> lines =
+        new ArrayList<>(TextWidth.wrap(label, JsonTable.text(json.path("message"))));
+    lines.addAll(TextWidth.wrap("Why:   ", commands.apply(JsonTable.text(json.path("reason")))));
+    lines.addAll(TextWidth.wrap("To do: ", commands.apply(JsonTable.text(json.path("advice")))));
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
     return lines;
   }
 
@@ -79,7 +88,7 @@ final class ClusterText {
   private static Table members(JsonNode members) {
     for (JsonNode member : members) {
       if (member.hasNonNull("bytes")) {
-        ((ObjectNode) member).put("size", size(member.get("bytes").asLong()));
+        ((ObjectNode) member).put("size", Table.size(member.get("bytes").asLong()));
       }
       if (member.hasNonNull("diskUsePercent")) {
         ((ObjectNode) member).put("disk", member.get("diskUsePercent").asInt() + " %");
@@ -122,15 +131,6 @@ final class ClusterText {
     return used.isNumber() && limit.asDouble() > 0
         ? Math.round(100 * used.asDouble() / limit.asDouble()) + " %"
         : "";
-  }
-
-  private static String size(long bytes) {
-    int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10;
-    return String.format(
-        Locale.ROOT,
-        unit == 0 ? "%.0f %s" : "%.1f %s",
-        bytes / Math.pow(1024, unit),
-        UNITS.get(unit));
   }
 
   private static JsonNode facts(ObjectNode view) {

@@ -9,9 +9,11 @@ import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Parameters;
         "A member can be stopped when every partition has a quorum of complete replicas without it,"
             + " and the council has a majority. It must not be needed for writes because another"
             + " disk is full. The stop is then reserved for 30 s: during this time no second needed"
-            + " member may stop. If no node can be reached, the command ends at once.",
+            + " member may stop. If no node can be reached, the command ends at once. While it"
+            + " waits, it says why on standard error.",
     footer = {
       "  trefoil prepare-stop node-2 --wait 300    # then stop it with SIGTERM",
       "  trefoil prepare-stop                      # the node whose name is in TREFOIL_NODE_NAME"
@@ -35,6 +38,8 @@ public final class PrepareStopCommand extends ResultCommand {
 
   /// The longest time that a node waits before it answers.
   private static final int MAX_REQUEST_SECONDS = 60;
+
+  private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(3);
 
   private static final int MAX_WAIT = 3_600;
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
@@ -72,6 +77,8 @@ public final class PrepareStopCommand extends ResultCommand {
   private void await(HttpCall command) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
     try (Trefoil client = nodes.client(Duration.ofSeconds(MAX_REQUEST_SECONDS))) {
+      var report = new WaitReport(console);
+      obstacle(client, command).ifPresent(report::waiting);
       while (true) {
         long left = Math.ceilDiv(Math.max(1, end - System.nanoTime()), 1_000_000_000L);
         long seconds = Math.min(MAX_REQUEST_SECONDS, left);
@@ -85,10 +92,22 @@ public final class PrepareStopCommand extends ResultCommand {
           if (!mayChange(e.problem()) || System.nanoTime() + RETRY_INTERVAL.toNanos() >= end) {
             throw e;
           }
+          report.waiting(e.problem().detail());
         }
         Thread.sleep(RETRY_INTERVAL);
       }
     }
+  }
+
+  /// Why the member cannot stop now. Unlike the real request, a dry run is answered at once. Its
+  /// other failures are left to the real request.
+  private static Optional<String> obstacle(Trefoil client, HttpCall command) {
+    Transport transport = client.unwrap(Transport.class).withTimeout(DRY_RUN_TIMEOUT);
+    return transport.send(HttpCall.post(command.path() + "?dry-run=true", ""))
+                instanceof Answer.Failed(var problem)
+            && problem.name().equals("not-safe-to-stop")
+        ? Optional.of(problem.detail())
+        : Optional.empty();
   }
 
   /// Whether a later request may have another result. Repeating it is safe, even if its outcome is

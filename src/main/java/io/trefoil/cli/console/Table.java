@@ -2,6 +2,7 @@ package io.trefoil.cli.console;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,6 +13,8 @@ public final class Table {
 
   private static final String GAP = "  ";
 
+  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+
   private final List<String> headings;
   private final List<List<String>> rows = new ArrayList<>();
 
@@ -20,6 +23,16 @@ public final class Table {
   /// @param headings one for each column
   public Table(List<String> headings) {
     this.headings = List.copyOf(headings);
+  }
+
+  /// A number of bytes for people, such as `1.5 MiB`.
+  public static String size(long bytes) {
+    int unit = (Long.SIZE - 1 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10;
+    return String.format(
+        Locale.ROOT,
+        unit == 0 ? "%.0f %s" : "%.1f %s",
+        bytes / Math.pow(1024, unit),
+        UNITS.get(unit));
   }
 
   /// Adds a row.
@@ -101,7 +114,7 @@ public final class Table {
     return !rows.isEmpty()
         && rows.stream()
             .map(row -> row.get(column))
-            .allMatch(c -> c.matches("-?[0-9.,]*( (%|.?i?B))?"))
+            .allMatch(c -> c.matches("-?[0-9.,]*( (%|s|.?i?B))?"))
         && rows.stream().map(row -> row.get(column)).anyMatch(c -> !c.isEmpty());
   }
 

@@ -3,18 +3,21 @@ package io.trefoil.cli.keys;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.cli.console.Table;
+import io.trefoil.client.Size;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// `trefoil count`: counts keys.
 @Command(
     name = "count",
     header = "Count keys.",
     description = "Prints how many keys have a value.",
-    footer = {"  trefoil count", "  trefoil count orders/"})
+    footer = {"  trefoil count", "  trefoil count orders/", "  trefoil count orders/ --long"})
 public final class CountCommand extends ResultCommand {
 
   /// How long a node may need to count all keys.
@@ -24,16 +27,21 @@ public final class CountCommand extends ResultCommand {
   @Mixin private KeyScopeOptions scope;
   @Mixin private PartialOption partial;
 
+  @Option(
+      names = {"-l", "--long"},
+      description = "Also print the size of the keys and their values, in one replica.")
+  private boolean isLong;
+
   @Override
   protected void run() throws InterruptedException {
-    long count;
+    Size size;
     boolean isOfAll = scope.prefix().isEmpty();
     try (Trefoil client = nodes.client(isOfAll ? MAX_WAIT : Duration.ZERO)) {
-      count = client.count(scope.prefix(), partial.addTo(scope.options(), console));
+      size = client.size(scope.prefix(), partial.addTo(scope.options(), console));
     }
 
-    ObjectNode json = document().put("count", count);
+    ObjectNode json = document().put("count", size.keys()).put("bytes", size.bytes());
     partial.unavailable().ifPresent(lacking -> json.set(PartialOption.FIELD, lacking));
-    printResult(json, String.valueOf(count));
+    printResult(json, size.keys() + (isLong ? " keys, " + Table.size(size.bytes()) : ""));
   }
 }

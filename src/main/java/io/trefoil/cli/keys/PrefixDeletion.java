@@ -13,6 +13,7 @@ import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
@@ -52,6 +53,12 @@ final class PrefixDeletion {
   /// @throws CommandFailedException if the keys cannot be listed, or one cannot be deleted
   void run(String prefix, boolean isDry) throws InterruptedException {
     try {
+      if (!isDry) {
+        store
+            .unwrap(Transport.class)
+            .send(HttpCall.announcement("delete", prefix))
+            .orElseThrow(TrefoilException::of);
+      }
       Stream<String> keys = store.list(prefix).mapMulti(this::unlessLock);
       if (isDry) {
         keys.forEach(this::show);

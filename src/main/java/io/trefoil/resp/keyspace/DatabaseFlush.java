@@ -39,8 +39,10 @@ final class DatabaseFlush {
       arguments.accept("ASYNC");
     }
     arguments.end();
-    Uni<Void> all = Uni.createFrom().voidItem();
-    for (DatabaseWalk walk : databases.mapToObj(this::allowedWalk).toList()) {
+    List<DatabaseWalk> walks = databases.mapToObj(this::allowedWalk).toList();
+    Uni<Void> all =
+        session.announceFlush(walks.size() > 1 ? "all" : String.valueOf(session.database()));
+    for (DatabaseWalk walk : walks) {
       all = all.chain(() -> walk.forEachPage(PAGE, this::delete));
     }
     return all.replaceWith(Reply.OK)

@@ -268,6 +268,7 @@ final class CommandPipeline {
     } else if (group.size() == 1) {
       fail(group.getFirst(), failure);
     } else {
+      SizeReports.failed(session, group.getFirst().received.words(), failure);
       Reply error = ErrorReplies.of(failure);
       group.forEach(entry -> end(entry, error));
     }

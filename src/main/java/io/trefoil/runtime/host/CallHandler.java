@@ -173,6 +173,8 @@ final class CallHandler {
       case NodeCall.DescribeTimeline(long after) -> reports.timeline(after, answer);
       case NodeCall.NoteAdminCommand(var command, var result) ->
           reports.adminCommand(command, result);
+      case NodeCall.DescribeTraffic() -> reports.traffic(answer);
+      case NodeCall.NoteBulkOperation(var operation) -> reports.bulkOperation(operation);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
       case NodeCall.UseSnapshot(var request) -> host.query(request, answer::accept);
       case NodeCall.ListKeys(ListRequest request) -> list(request, answer);

@@ -58,7 +58,8 @@ final class NodeHost
   private boolean stopped;
 
   /// A request without an outcome yet.
-  private record OpenRequest(ClientRequest request, Consumer<Outcome> client, long sinceNanos) {}
+  private record OpenRequest(
+      ClientRequest request, Source source, Consumer<Outcome> client, long sinceNanos) {}
 
   /// Hosts a machine that has had no input yet.
   NodeHost(Machine<Envelope, Alarm, Write> node, HostContext around) {
@@ -106,7 +107,7 @@ final class NodeHost
       return;
     }
     long number = ++lastNumber;
-    openRequests.put(number, new OpenRequest(request, client, nanos()));
+    openRequests.put(number, new OpenRequest(request, source, client, nanos()));
     if (request instanceof Request ofKey) {
       hostContext.listener().operationBegan(number, ofKey, parent);
     }
@@ -270,7 +271,8 @@ final class NodeHost
     if (operation.request() instanceof Request ofKey) {
       hostContext
           .listener()
-          .operationEnded(number, ofKey, outcome, nanos() - operation.sinceNanos());
+          .operationEnded(
+              number, ofKey, operation.source(), outcome, nanos() - operation.sinceNanos());
     }
     operation.client().accept(outcome);
   }

@@ -189,7 +189,12 @@ public final class NodeVerticle extends AbstractVerticle {
     broadcasts = new BroadcastHub(context, services.address(), notice -> host.deliver(notice));
     reports =
         new ClusterReports(
-            node, this::sendReport, transport, services.meters(), configuration.memory().total());
+            node,
+            this::sendReport,
+            transport,
+            services.meters(),
+            services.status().traffic(),
+            configuration.memory().total());
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = reason -> failOrRepair(store, reason);
     host =

@@ -4,6 +4,7 @@ import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 
 /// Observes what a node does: for metrics, logs, traces and events. Called on the node's event
 /// loop; must not block and must not throw.
@@ -19,7 +20,8 @@ public interface NodeListener {
   ///
   /// @param number the number with which it began
   /// @param nanos how long it took
-  default void operationEnded(long number, Request request, Outcome outcome, long nanos) {}
+  default void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {}
 
   /// Whether this listener needs [Event.Step] and [Event.ReplicaServed]. Each operation has about
   /// ten of these, so [NodeListeners] gives them to no other listener.

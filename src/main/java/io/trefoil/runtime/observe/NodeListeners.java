@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import java.util.List;
 
 /// Several listeners as one. They are not told of the operations of a warm-up.
@@ -32,9 +33,10 @@ public final class NodeListeners implements NodeListener {
   }
 
   @Override
-  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+  public void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {
     for (NodeListener listener : of(request)) {
-      listener.operationEnded(number, request, outcome, nanos);
+      listener.operationEnded(number, request, source, outcome, nanos);
     }
   }
 

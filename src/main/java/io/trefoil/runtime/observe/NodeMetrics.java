@@ -13,6 +13,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import io.trefoil.runtime.view.Release;
@@ -260,7 +261,8 @@ public final class NodeMetrics implements NodeListener {
   }
 
   @Override
-  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+  public void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {
     String op = request.operation().kind().label();
     String result = OperationLog.label(outcome);
     operations

@@ -7,6 +7,8 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -16,11 +18,13 @@ import java.util.function.ToIntFunction;
 /// ```
 /// role=replica op=create outcome=success key=a partition=17 version=1.2.3.4 node=n1 micros=341
 /// role=coordinator op=create outcome=success key=a partition=17 version=1.2.3.4 node=n1 micros=812
+///   client=shop address=10.0.0.7:41230
 /// ```
 ///
 /// `outcome` is success, fail or unknown; `micros` is the time from the request to the answer. Keys
 /// are escaped as in a URL, so a line has no other spaces or line breaks. `version` is `-` where
-/// there is none. Values are never logged. A transaction has a line for each of its keys.
+/// there is none. Values are never logged. A transaction has a line for each of its keys. The
+/// coordinator's line, which is broken here, ends with the client, or with `-` for the node itself.
 public final class OperationLog implements NodeListener {
 
   /// The logger's category.
@@ -44,20 +48,23 @@ public final class OperationLog implements NodeListener {
   }
 
   @Override
-  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+  public void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {
     if (request.operation() instanceof Operation.Transaction transaction) {
-      transaction.keys().forEach(key -> log(key, request, outcome, nanos));
+      transaction.keys().forEach(key -> log(key, request, source, outcome, nanos));
     } else {
-      log(request.operation().key(), request, outcome, nanos);
+      log(request.operation().key(), request, source, outcome, nanos);
     }
   }
 
-  private void log(Key key, Request request, Outcome outcome, long nanos) {
+  private void log(Key key, Request request, Source source, Outcome outcome, long nanos) {
     StringBuilder line = new StringBuilder(192);
     line.append("role=coordinator op=").append(request.operation().kind().label());
     line.append(" outcome=").append(label(outcome));
     appendKey(line, key, partitionOf.applyAsInt(key), version(outcome));
     line.append(" micros=").append(nanos / 1_000);
+    escape(source.client(), line.append(" client="));
+    escape(source.connection().toString(), line.append(" address="));
     lines.accept(line.toString());
   }
 
@@ -80,7 +87,7 @@ public final class OperationLog implements NodeListener {
 
   private void appendKey(StringBuilder line, Key key, int partition, Optional<Version> version) {
     line.append(" key=");
-    escape(key, line);
+    escape(key.text(), line);
     line.append(" partition=").append(partition);
     line.append(" version=").append(version.map(Version::tag).orElse("-"));
     line.append(" node=").append(node);
@@ -119,8 +126,8 @@ public final class OperationLog implements NodeListener {
     };
   }
 
-  private static void escape(Key key, StringBuilder line) {
-    for (byte octet : key.utf8()) {
+  private static void escape(String text, StringBuilder line) {
+    for (byte octet : (text.isEmpty() ? "-" : text).getBytes(StandardCharsets.UTF_8)) {
       if (isPlain(octet)) {
         line.append((char) octet);
       } else {

@@ -10,6 +10,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -73,7 +74,8 @@ public final class OperationTracing implements NodeListener {
   }
 
   @Override
-  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+  public void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {
     OpenTrace trace = open.remove(number);
     Span span = Span.fromContext(trace.context);
     span.setAttribute(OUTCOME, OperationLog.label(outcome));

@@ -11,6 +11,7 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.IntervalCounts;
+import io.trefoil.core.model.report.NodeTraffic;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.PathQuery;
 import io.trefoil.core.model.report.ReportMessage.PathReply;
@@ -19,21 +20,26 @@ import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.CommandResult;
+import io.trefoil.runtime.TrafficMeter;
 import io.trefoil.runtime.observe.BlockedPeerReporter;
 import io.trefoil.runtime.observe.NodeListener;
 import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.view.AdminCommand;
+import io.trefoil.runtime.view.BulkOperation;
 import io.trefoil.runtime.view.ClusterViewBuilder;
 import io.trefoil.runtime.view.MemberLoad;
 import io.trefoil.runtime.view.Stability;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.runtime.view.TrafficView;
 import io.trefoil.transport.PeerStreams;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -70,6 +76,7 @@ public final class ClusterReports implements NodeListener {
       BiConsumer<Peer, ReportMessage> network,
       PeerStreams streams,
       MeterRegistry meters,
+      TrafficMeter traffic,
       long memoryBytes) {
     this.node = node;
     paths = new PathChecker(node.id(), network, streams, new SecureRandom());
@@ -83,7 +90,12 @@ public final class ClusterReports implements NodeListener {
     String name = node.membership().self().metadata().name();
     exchange =
         new ReportExchange(
-            node.id(), network, new SecureRandom()::nextLong, meter::load, millis() * 1_000);
+            node.id(),
+            network,
+            new SecureRandom()::nextLong,
+            meter::load,
+            traffic::report,
+            millis() * 1_000);
     Consumer<TimelineEntry> shown = entry -> exchange.timeline().add(name, entry);
     common = new ClusterChronicle(this::millis, shown);
     own =
@@ -92,7 +104,8 @@ public final class ClusterReports implements NodeListener {
   }
 
   @Override
-  public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+  public void operationEnded(
+      long number, Request request, Source source, Outcome outcome, long nanos) {
     long interval = millis() / IntervalCounts.MILLIS;
     OperationKind kind =
         request.operation() instanceof Operation.Transaction transaction && !transaction.mayWrite()
@@ -148,6 +161,11 @@ public final class ClusterReports implements NodeListener {
     own.adminCommand(command, result);
   }
 
+  /// Notes a bulk operation that a client of this node has begun.
+  public void bulkOperation(BulkOperation operation) {
+    own.bulkOperation(operation);
+  }
+
   /// Asks the members for their reports, if that is due. Runs `then` as soon as there is a fresh
   /// report of each live member, which is at once while somebody keeps looking. It waits for three
   /// seconds at most.
@@ -173,6 +191,8 @@ public final class ClusterReports implements NodeListener {
             member -> exchange.loadOf(member, now).map(MemberLoad::of),
             member -> exchange.isSilent(member, now))
         .blocked(member -> exchange.blockedAt(member, now))
+        .damaged(member -> exchange.isDamaged(member, now))
+        .busiest(trafficView().busiest())
         .cloned(node.maps().isDuplicate());
   }
 
@@ -180,6 +200,18 @@ public final class ClusterReports implements NodeListener {
   public void stats(Consumer<? super StatsView> answer) {
     int seconds = IntervalCounts.MILLIS / 1_000;
     gather(() -> answer.accept(new StatsView(seconds, exchange.samples(), missing())));
+  }
+
+  /// Answers with the traffic of all members, after [#gather].
+  public void traffic(Consumer<? super TrafficView> answer) {
+    gather(() -> answer.accept(trafficView()));
+  }
+
+  private TrafficView trafficView() {
+    Map<String, NodeTraffic> reports = exchange.traffic(now());
+    return TrafficView.of(
+        reports,
+        membersBut(_ -> false).stream().filter(name -> !reports.containsKey(name)).toList());
   }
 
   /// Answers with the lines that have a higher id, after [#gather]. An id that was not given yet is
@@ -209,6 +241,7 @@ public final class ClusterReports implements NodeListener {
       paths.update(members, node.membership().isIsolated(), nanos);
       List<BlockedPeer> blocked = paths.blocked();
       exchange.setOwnBlocked(blocked);
+      exchange.setOwnDamaged(!node.registers().damaged().isEmpty());
       blockedPeers.update(blocked);
     }
   }

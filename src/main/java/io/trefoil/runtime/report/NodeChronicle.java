@@ -5,6 +5,7 @@ import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.report.TimelineEntry.Severity;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.view.AdminCommand;
+import io.trefoil.runtime.view.BulkOperation;
 import io.trefoil.runtime.view.Release;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,6 +29,9 @@ final class NodeChronicle {
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
   private final Map<Frequent, Burst> bursts = new EnumMap<>(Frequent.class);
+
+  /// The entry of the last bulk operation.
+  private Optional<TimelineEntry> lastBulk = Optional.empty();
 
   /// The troubles that were told of, each with the time at which it ended, if it has.
   private final Map<Trouble, Optional<Long>> troubles = new EnumMap<>(Trouble.class);
@@ -122,6 +126,25 @@ final class NodeChronicle {
             severity,
             "The command to " + command.wish() + end,
             fields));
+  }
+
+  /// A repetition is left out, because a test suite may flush a database many times a second.
+  void bulkOperation(BulkOperation operation) {
+    var fields = new HashMap<>(Map.of("by", operation.by(), "address", operation.address()));
+    fields.put("command", operation.action().name().toLowerCase(Locale.ROOT));
+    if (!operation.prefix().isEmpty()) {
+      fields.put("prefix", operation.prefix());
+    }
+    String message = "A client has begun to " + operation.wish(false) + ".";
+    if (lastBulk
+        .filter(last -> last.message().equals(message) && last.fields().equals(fields))
+        .filter(last -> !isLongAgo(last.millis()))
+        .isEmpty()) {
+      var entry =
+          new TimelineEntry(millis.getAsLong(), "bulk-operation", Severity.INFO, message, fields);
+      lastBulk = Optional.of(entry);
+      timeline.accept(entry);
+    }
   }
 
   /// Follows the clock. An offset that slow packets can explain is no trouble.

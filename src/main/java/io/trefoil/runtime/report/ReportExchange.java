@@ -9,6 +9,7 @@ import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.BlockedPeer.IpProtocol;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
+import io.trefoil.core.model.report.NodeTraffic;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.PathPadding;
@@ -25,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /// Exchanges statistics, timeline entries and load between nodes. While somebody is viewing them on
@@ -59,12 +61,14 @@ final class ReportExchange {
   private final BiConsumer<Peer, ReportMessage> network;
   private final LongSupplier nonces;
   private final LongFunction<NodeLoad> ownLoad;
+  private final Supplier<NodeTraffic> ownTraffic;
   private final OperationHistory ownOperations = new OperationHistory();
   private final Timeline ownEntries = new Timeline(NodeReport.MAX_ENTRIES, 0);
   private final Timeline timeline;
   private OperationHistory operations = new OperationHistory();
   private Map<NodeId, Source> sources = new HashMap<>();
   private List<BlockedPeer> ownBlocked = List.of();
+  private boolean isOwnDamaged;
   private long roundNanos = Long.MIN_VALUE / 2;
   private long roundInterval;
   private long clockOffsetMillis;
@@ -75,7 +79,9 @@ final class ReportExchange {
     Optional<ReportWanted> question = Optional.empty();
     Optional<String> release = Optional.empty();
     Optional<NodeLoad> load = Optional.empty();
+    Optional<NodeTraffic> traffic = Optional.empty();
     List<BlockedPeer> blocked = List.of();
+    boolean isDamaged;
 
     /// Since when this node has been asking, round after round, without an answer.
     OptionalLong askedNanos = OptionalLong.empty();
@@ -110,7 +116,9 @@ final class ReportExchange {
       BiConsumer<Peer, ReportMessage> network,
       LongSupplier nonces,
       LongFunction<NodeLoad> ownLoad,
+      Supplier<NodeTraffic> ownTraffic,
       long lastId) {
+    this.ownTraffic = ownTraffic;
     this.ownLoad = ownLoad;
     this.self = self;
     this.network = network;
@@ -136,6 +144,11 @@ final class ReportExchange {
   /// Sets the members that this node reports as blocked.
   void setOwnBlocked(List<BlockedPeer> blocked) {
     ownBlocked = blocked;
+  }
+
+  /// Sets whether this node reports damaged replicas.
+  void setOwnDamaged(boolean isDamaged) {
+    isOwnDamaged = isDamaged;
   }
 
   /// Follows membership and the clock, and asks each new process for its release.
@@ -177,6 +190,7 @@ final class ReportExchange {
       if (source.claim.subject().equals(self)) {
         ownOperations.counts(from, roundInterval).forEach(operations::add);
         source.until = roundInterval;
+        source.traffic = Optional.of(ownTraffic.get());
       } else if (source.mayAnswer()) {
         source.askedNanos = OptionalLong.of(source.askedNanos.orElse(now.nanos()));
         ask(source, from, roundInterval);
@@ -217,6 +231,24 @@ final class ReportExchange {
     return member.equals(self)
         ? ownBlocked
         : lately(member, now).map(source -> source.blocked).orElse(List.of());
+  }
+
+  /// Whether another member has lately reported damaged replicas.
+  boolean isDamaged(NodeId member, Now now) {
+    return lately(member, now).filter(source -> source.isDamaged).isPresent();
+  }
+
+  /// The traffic of this node at the last round, and of the members that have told it lately, by
+  /// their names.
+  Map<String, NodeTraffic> traffic(Now now) {
+    Map<String, NodeTraffic> all = new HashMap<>();
+    sources.forEach(
+        (member, source) ->
+            source
+                .traffic
+                .filter(_ -> member.equals(self) || lately(member, now).isPresent())
+                .ifPresent(traffic -> all.put(source.claim.metadata().name(), traffic)));
+    return all;
   }
 
   private Optional<Source> lately(NodeId member, Now now) {
@@ -298,8 +330,8 @@ final class ReportExchange {
     send(source, wanted);
   }
 
-  /// A member that takes no stream from this node gets no intervals and no entries, so that the
-  /// report fits into a datagram. It asks for them again, and gets them when the stream works.
+  /// A member that takes no stream from this node gets no intervals, entries or traffic, so that
+  /// the report fits into a datagram. It asks for them again, and gets them when the stream works.
   private void serve(Source source, ReportWanted wanted, Now now) {
     if (now.nanos() - source.servedNanos < SECOND / 2) {
       return;
@@ -320,7 +352,9 @@ final class ReportExchange {
             isShort ? List.of() : entries,
             isShort ? wanted.after() : ownEntries.last(),
             ownLoad.apply(now.nanos()),
-            ownBlocked.stream().limit(BlockedPeer.MAX_REPORTED).toList()));
+            ownBlocked.stream().limit(BlockedPeer.MAX_REPORTED).toList(),
+            isOwnDamaged,
+            until > Math.max(0, wanted.from()) ? Optional.of(ownTraffic.get()) : Optional.empty()));
   }
 
   private void take(Source source, ReportWanted wanted, NodeReport report, Now now) {
@@ -334,6 +368,8 @@ final class ReportExchange {
     source.askedNanos = OptionalLong.empty();
     source.load = Optional.of(report.load());
     source.blocked = report.blocked();
+    source.isDamaged = report.isDamaged();
+    source.traffic = report.traffic().or(() -> source.traffic);
     source.release = Optional.of(report.release());
     source.clockOffsetMillis = report.clockOffsetMillis();
     source.until = Math.max(source.until, until);

@@ -1,5 +1,6 @@
 package io.trefoil.runtime.view;
 
+import io.trefoil.runtime.view.ClusterSummary.Finding;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,11 +13,11 @@ final class BlockedPathText {
 
   /// A warning that names the members; empty if no path is blocked. It is about one protocol only:
   /// UDP comes first, because the checks of TCP depend on it.
-  static Optional<ClusterSummary> of(List<BlockedPath> paths) {
+  static Optional<Finding> of(List<BlockedPath> paths) {
     return where(paths, "udp")
         .map(
             where ->
-                new ClusterSummary(
+                new Finding(
                     "warning",
                     where + "; requests may be slow or fail.",
                     "These members are alive, but do not get each other's datagrams. TCP may be blocked as well.",
@@ -26,7 +27,7 @@ final class BlockedPathText {
                 where(paths, "tcp")
                     .map(
                         where ->
-                            new ClusterSummary(
+                            new Finding(
                                 "warning",
                                 where + "; large values, listings and copying may fail.",
                                 "Datagrams get through, but packets above about 1 kB need a TCP stream, and they do not arrive.",

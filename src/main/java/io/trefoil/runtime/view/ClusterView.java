@@ -30,6 +30,7 @@ import java.util.function.Predicate;
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 for never
 /// @param damaged the partitions whose replica on the asked node is damaged, so that it does not
 ///   serve them
+/// @param damagedAt the names of the members that have reported damaged replicas
 /// @param outdated the names of the members that came back with an earlier copy of their disk, and
 ///   do not vote
 /// @param awaited the names of the members that forced partitions went on without. What only their
@@ -40,6 +41,7 @@ import java.util.function.Predicate;
 /// @param far the names of the live members that are spared because of a slow link
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
+/// @param busiest how much of the last minute's load came from one key, and from one client
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
 @JsonPropertyOrder("summary")
@@ -56,6 +58,7 @@ public record ClusterView(
     Optional<Outage> outage,
     long forcedEpoch,
     List<Integer> damaged,
+    List<String> damagedAt,
     List<String> outdated,
     List<String> awaited,
     List<String> silent,
@@ -63,6 +66,7 @@ public record ClusterView(
     List<String> far,
     List<BlockedPath> blocked,
     boolean cloned,
+    Busiest busiest,
     List<Member> members,
     List<Activity> activities) {
 
@@ -70,6 +74,14 @@ public record ClusterView(
   @JsonProperty
   public ClusterSummary summary() {
     return ClusterSummary.of(this);
+  }
+
+  /// The shares, from 0 to 1, of the time of all requests that the busiest key and the busiest
+  /// client have taken. [TrafficView] has their names.
+  public record Busiest(double keyShare, double clientShare) {
+
+    /// Without requests.
+    public static final Busiest NONE = new Busiest(0, 0);
   }
 
   /// How many partitions are in which state. Each partition counts once as `fullyReplicated`,

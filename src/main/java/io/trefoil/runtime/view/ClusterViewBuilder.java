@@ -46,6 +46,8 @@ public final class ClusterViewBuilder {
   private Function<NodeId, Optional<MemberLoad>> loads = _ -> Optional.empty();
   private Predicate<NodeId> isSilent = _ -> false;
   private Function<NodeId, List<BlockedPeer>> blockedAt = _ -> List.of();
+  private Predicate<NodeId> isDamaged = _ -> false;
+  private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
   private boolean isClone;
   private List<Activity> moves = List.of();
 
@@ -115,6 +117,18 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds which members have reported damaged replicas.
+  public ClusterViewBuilder damaged(Predicate<NodeId> isDamaged) {
+    this.isDamaged = isDamaged;
+    return this;
+  }
+
+  /// Adds the shares of the busiest key and client.
+  public ClusterViewBuilder busiest(ClusterView.Busiest shares) {
+    busiest = shares;
+    return this;
+  }
+
   /// Says whether the answering process was refused as a clone.
   public ClusterViewBuilder cloned(boolean value) {
     isClone = value;
@@ -145,6 +159,11 @@ public final class ClusterViewBuilder {
         forecast.flatMap(OutageForecast::outage),
         map.map(ClusterMap::forced).orElse(0L),
         List.copyOf(damaged),
+        names(
+            claim ->
+                claim.subject().equals(self)
+                    ? !damaged.isEmpty()
+                    : isDamaged.test(claim.subject())),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
         names(claim -> isSilent.test(claim.subject())),
@@ -152,6 +171,7 @@ public final class ClusterViewBuilder {
         names(claim -> isAlive(claim.subject()) && claim.metadata().responsiveness().isFar()),
         blockedPaths(),
         isClone,
+        busiest,
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
             .toList());

@@ -12,9 +12,10 @@ import java.util.Optional;
 /// @param missing the names of the members whose latest events are not known
 public record TimelineView(List<Line> events, long last, List<String> missing) {
 
-  /// The same timeline without the names of clients, which only operators may see.
-  public TimelineView withoutClients() {
-    return new TimelineView(events.stream().map(Line::withoutClient).toList(), last, missing);
+  /// The same timeline without the clients and prefixes that a viewer may not know.
+  public TimelineView seenBy(Viewer viewer) {
+    return new TimelineView(
+        events.stream().map(line -> line.seenBy(viewer)).toList(), last, missing);
   }
 
   /// One event. The components from `member` on are empty where they do not apply.
@@ -23,8 +24,10 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
   /// @param time in ISO 8601
   /// @param node the name of the node that recorded the event
   /// @param member the name of the member that the event is about
-  /// @param by the client that gave the admin command
+  /// @param by the client that gave the admin command, or began the bulk operation
   /// @param outcome `done`, `refused` or `unknown`
+  /// @param address where the client of a bulk operation is
+  /// @param prefix the keys of a bulk operation
   public record Line(
       long id,
       String time,
@@ -35,7 +38,9 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
       Optional<String> member,
       Optional<String> command,
       Optional<String> by,
-      Optional<String> outcome) {
+      Optional<String> outcome,
+      Optional<String> address,
+      Optional<String> prefix) {
 
     /// The line for an entry that the named node recorded.
     public static Line of(long id, String node, TimelineEntry entry) {
@@ -49,12 +54,25 @@ public record TimelineView(List<Line> events, long last, List<String> missing) {
           Optional.ofNullable(entry.fields().get("member")),
           Optional.ofNullable(entry.fields().get("command")),
           Optional.ofNullable(entry.fields().get("by")),
-          Optional.ofNullable(entry.fields().get("outcome")));
+          Optional.ofNullable(entry.fields().get("outcome")),
+          Optional.ofNullable(entry.fields().get("address")),
+          Optional.ofNullable(entry.fields().get("prefix")));
     }
 
-    private Line withoutClient() {
+    private Line seenBy(Viewer viewer) {
       return new Line(
-          id, time, kind, level, message, node, member, command, Optional.empty(), outcome);
+          id,
+          time,
+          kind,
+          level,
+          message,
+          node,
+          member,
+          command,
+          by.flatMap(viewer::client),
+          outcome,
+          address.flatMap(viewer::client),
+          prefix.flatMap(viewer::key));
     }
   }
 }

@@ -28,6 +28,9 @@ final class UnservedRequests {
   /// A member that uses this much of its CPU limit is named as a likely cause.
   private static final double BUSY_SHARE = 0.85;
 
+  /// A key or client that has this much of the time of all requests is named as the cause.
+  private static final double CULPRIT_SHARE = 0.5;
+
   private final List<Member> members;
   private final long served;
   private final long refused;
@@ -96,6 +99,27 @@ final class UnservedRequests {
                 + " machine, a slow disk, or a limit that the logs name."
             : "Look for a busy machine, a slow disk or network, and errors in the logs. Check"
                 + " that the clients' timeouts are not too short.")
+        + adviceForClients();
+  }
+
+  /// A sentence on the one key or client that causes it, if there is one. A client whose requests
+  /// fail without being refused is more likely a victim.
+  Optional<String> culprit(ClusterView.Busiest busiest) {
+    boolean isKey = busiest.keyShare() >= CULPRIT_SHARE;
+    double share = isKey ? busiest.keyShare() : isOverload() ? busiest.clientShare() : 0;
+    return share < CULPRIT_SHARE
+        ? Optional.empty()
+        : Optional.of(
+            format(
+                "One %s has taken %.0f %% of the time of all requests in the last minute.",
+                isKey ? "hot key" : "client", 100 * share));
+  }
+
+  /// What the operator can do if there is a [#culprit].
+  String adviceOnCulprit() {
+    return "The console's page Traffic and 'trefoil top' name it. Spread the requests of a hot key"
+        + " over several keys. Slow a client down, or limit it with"
+        + " trefoil.limits.operations-per-second."
         + adviceForClients();
   }
 

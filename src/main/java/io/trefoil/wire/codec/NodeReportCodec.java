@@ -20,6 +20,7 @@ import io.trefoil.core.model.report.TimelineEntry.Severity;
 import io.trefoil.wire.proto.ReportProto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
@@ -72,7 +73,9 @@ public final class NodeReportCodec {
   }
 
   private static ReportProto.NodeReport encodeReport(NodeReport report) {
-    return ReportProto.NodeReport.newBuilder()
+    var wire = ReportProto.NodeReport.newBuilder();
+    report.traffic().map(TrafficCodec::encode).ifPresent(wire::setTraffic);
+    return wire.setDamaged(report.isDamaged())
         .setNonce(report.nonce())
         .setRelease(report.release())
         .setClockOffsetMillis(report.clockOffsetMillis())
@@ -166,7 +169,9 @@ public final class NodeReportCodec {
         entries,
         wire.getLast(),
         decode(wire.getLoad()),
-        blocked);
+        blocked,
+        wire.getDamaged(),
+        wire.hasTraffic() ? Optional.of(TrafficCodec.decode(wire.getTraffic())) : Optional.empty());
   }
 
   private static NodeLoad decode(ReportProto.NodeLoad wire) throws UndecodableException {

@@ -27,6 +27,7 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
+import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
@@ -87,6 +88,40 @@ class TokensTest extends ApiTest {
     Awaitility.await()
         .atMost(WaitLimit.MAX_WAIT)
         .until(() -> as(added).get("/v1/kv/k").statusCode() == 404);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "traffic,  operator, true,  true",
+    "traffic,  reader,   true,  false",
+    "traffic,  shop,     false, false",
+    "timeline, operator, true,  true",
+    "timeline, reader,   true,  false",
+    "timeline, shop,     false, false"
+  })
+  void keysAreNamedToTheirReadersAndClientsToOperators(
+      String view, String token, boolean seesKey, boolean seesClient) {
+    String answer = as(token).get("/v1/cluster/" + view).asString();
+
+    assertEquals(seesKey, answer.contains("customers/"), answer);
+    assertEquals(seesClient, answer.contains("ann"), answer);
+    assertEquals(seesClient, answer.contains("10.0.0.7"), answer);
+    assertEquals(view.equals("traffic"), answer.contains("orders/1"), answer);
+  }
+
+  @Test
+  void bulkOperationsOfBothProtocolsAreInTheAuditLog() throws IOException {
+    try (var log = new LoggedAccess();
+        var redis = new RawResp(ClientProtocol.respPort())) {
+      as("shop").post("/v1/kv:announce?action=delete&prefix=orders/%0A").then().statusCode(204);
+      redis.expect(
+          "AUTH reader; SELECT 2; FLUSHDB; AUTH writer; FLUSHDB", "+OK; +OK; -NOPERM *; +OK; +OK");
+
+      assertTrue(
+          log.has("token 'shop' at 127.0.0.1:\\d+ begins to delete the keys under 'orders/\\?'"));
+      assertTrue(log.has("token 'writer' at 127.0.0.1:\\d+ begins to flush database 2"));
+      assertFalse(log.has("token 'reader' .* begins .*"));
+    }
   }
 
   @Test
@@ -175,6 +210,13 @@ class TokensTest extends ApiTest {
     "shop,     GET,    /v1/./snapshots/0,                       403",
     "shop,     GET,    /v1/cluster/%70artitions/0/keys,         403",
     "shop,     GET,    /v1/cluster/partitions;/0/keys,          400",
+    "shop,     POST,   /v1/kv:announce?action=delete&prefix=orders/,   204",
+    "shop,     POST,   /v1/kv:announce?action=delete&prefix=products/, 403",
+    "shop,     POST,   /v1/kv:announce?action=restore,                 403",
+    "writer,   POST,   /v1/kv:announce?action=restore,                 204",
+    "writer,   POST,   /v1/kv:announce?action=backup,                  403",
+    "operator, POST,   /v1/kv:announce?action=backup,                  204",
+    "operator, POST,   /v1/kv:announce?action=flush,                   400",
     "shop,     GET,    /v1/cluster/stats,                       200",
     "shop,     GET,    /v1/cluster/timeline?after=7,            200",
     "shop,     GET,    /v1/cluster/timeline?after=x,            400",

@@ -48,6 +48,7 @@ class JsonAnswersTest extends ApiTest {
     request().get("/v1/cluster/ring").then().statusCode(200);
     request().get("/v1/cluster/routes").then().statusCode(200);
     request().get("/v1/cluster/stats").then().statusCode(200);
+    request().get("/v1/cluster/traffic").then().statusCode(200);
     request().get("/v1/cluster/timeline").then().statusCode(200);
     node.show(ExampleViews.KEY);
     request().get("/v1/cluster/keys/a").then().statusCode(200);

@@ -82,6 +82,7 @@ class OperatorResourceTest extends ApiTest {
         view.outage(),
         view.forcedEpoch(),
         view.damaged(),
+        view.damagedAt(),
         view.outdated(),
         view.awaited(),
         view.silent(),
@@ -89,6 +90,7 @@ class OperatorResourceTest extends ApiTest {
         List.of(),
         view.blocked(),
         view.cloned(),
+        view.busiest(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());
   }

@@ -56,6 +56,16 @@ class ConsoleIT {
   }
 
   @Test
+  void aBusyKeyAndARefusalAreNamedToThoseWhoMayKnow() {
+    TrafficSteps.aBusyKeyAndARefusalAreNamedToThoseWhoMayKnow(console);
+  }
+
+  @Test
+  void aFolderShowsItsSizeAndItsDeletionIsAnEvent() {
+    TrafficSteps.aFolderShowsItsSizeAndItsDeletionIsAnEvent(console);
+  }
+
+  @Test
   void aTypedKeyShowsItsPlaceAndItsReplicas() {
     RingSteps.aTypedKeyShowsItsPlaceAndItsReplicas(console);
   }

@@ -43,6 +43,7 @@ class DescribedStatusesTest extends ApiTest {
           "POST /v1/kv:transaction 409",
           "POST /v1/kv:transaction 412",
           "POST /v1/kv:batch 429",
+          "POST /v1/kv:announce 429",
           "GET /v1/cluster/events 200",
           "GET /v1/cluster/events 429",
           "GET /v1/cluster/keys/{key} 429",
@@ -108,6 +109,7 @@ class DescribedStatusesTest extends ApiTest {
     String query =
         switch (operation.path()) {
           case "/v1/watch" -> "?key=k&wait=1s";
+          case "/v1/kv:announce" -> "?action=delete&prefix=k";
           case "/v1/kv/{key}" -> isPost ? queryOfPost(status) : "";
           default -> "";
         };

@@ -8,6 +8,9 @@ import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.report.NodeTraffic;
+import io.trefoil.core.model.report.NodeTraffic.Incident;
+import io.trefoil.core.model.report.NodeTraffic.Usage;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.runtime.FakeFacade;
 import io.trefoil.runtime.view.Activity;
@@ -22,6 +25,7 @@ import io.trefoil.runtime.view.Outage;
 import io.trefoil.runtime.view.RingView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
+import io.trefoil.runtime.view.TrafficView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +58,7 @@ public final class ExampleViews {
                   "Keys wait.")),
           5,
           List.of(3),
+          List.of("node-a"),
           List.of("node-c"),
           List.of("node-b"),
           List.of("node-d"),
@@ -61,6 +66,7 @@ public final class ExampleViews {
           List.of(),
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           false,
+          new ClusterView.Busiest(0.25, 0.5),
           List.of(
               new Member(
                   "node-a",
@@ -116,7 +122,7 @@ public final class ExampleViews {
               new StatsView.Sample(4_000, 0, 0, 0, null, null)),
           List.of("node-b"));
 
-  /// One admin command.
+  /// An admin command and a bulk operation.
   public static final TimelineView TIMELINE =
       new TimelineView(
           List.of(
@@ -128,9 +134,40 @@ public final class ExampleViews {
                       "admin-command",
                       TimelineEntry.Severity.INFO,
                       "It was accepted.",
-                      Map.of("command", "replication", "by", "ann", "outcome", "done")))),
-          7,
+                      Map.of("command", "replication", "by", "ann", "outcome", "done"))),
+              TimelineView.Line.of(
+                  8,
+                  "node-a",
+                  new TimelineEntry(
+                      FakeFacade.MILLIS,
+                      "bulk-operation",
+                      TimelineEntry.Severity.INFO,
+                      "A client has begun to delete the keys under a prefix.",
+                      Map.of("by", "ann", "address", "10.0.0.7", "prefix", "customers/")))),
+          8,
           List.of());
+
+  /// The client ann uses an order and a customer.
+  public static final TrafficView TRAFFIC =
+      TrafficView.of(
+          Map.of(
+              "node-a",
+              new NodeTraffic(
+                  55_000,
+                  new Usage("", 9, 900, 9_000),
+                  List.of(
+                      new Usage("orders/1", 6, 600, 6_000),
+                      new Usage("customers/1", 3, 300, 3_000)),
+                  List.of(new Usage("ann at 10.0.0.7", 9, 900, 9_000)),
+                  List.of(
+                      new Incident(
+                          2, "ann at 10.0.0.7", "read", "orders/1", "It waited.", 300_000, 1),
+                      new Incident(
+                          1, "ann at 10.0.0.7", "read", "customers/1", "It waited.", 300_000, 1)),
+                  List.of(
+                      new Incident(
+                          1, "ann at 10.0.0.7", "batch", "", "'customers/1' is large.", 0, 2)))),
+          List.of("node-b"));
 
   /// A node before it knows anything.
   public static final ClusterView NOTHING =
@@ -153,7 +190,9 @@ public final class ExampleViews {
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
           false,
+          ClusterView.Busiest.NONE,
           List.of(),
           List.of());
 

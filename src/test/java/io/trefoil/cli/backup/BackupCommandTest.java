@@ -77,6 +77,19 @@ class BackupCommandTest {
   }
 
   @Test
+  void aBackupAndItsRestoreAreOnTheTimelineWithTheBackupsPrefix() {
+    assertEquals(0, run("put", "audited/a", "1"));
+    assertEquals(0, run("backup", saved.toString(), "--prefix", "audited/"), captured.err());
+    assertEquals(0, run("restore", saved.toString()), captured.err());
+
+    assertEquals(
+        List.of("backup", "restore"),
+        RealNode.request()
+            .get("/v1/cluster/timeline")
+            .path("events.findAll { it.prefix == 'audited/' }.command"));
+  }
+
+  @Test
   void aFinishedBackupIsLeftAlone() throws IOException {
     assertEquals(0, run("backup", saved.toString()), captured.err());
     FileTime before = Files.getLastModifiedTime(saved.resolve("manifest.json"));

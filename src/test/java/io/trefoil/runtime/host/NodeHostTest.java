@@ -57,7 +57,8 @@ class NodeHostTest {
   private final NodeListener listener =
       new NodeListener() {
         @Override
-        public void operationEnded(long number, Request request, Outcome outcome, long nanos) {
+        public void operationEnded(
+            long number, Request request, Source source, Outcome outcome, long nanos) {
           watched.add("ended " + request.operation().kind().label());
         }
 

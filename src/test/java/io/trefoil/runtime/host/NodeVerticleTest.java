@@ -252,7 +252,7 @@ class NodeVerticleTest {
               .getFirst()
               .matches(
                   "role=coordinator op=write outcome=success key=apple partition=\\d+"
-                      + " version=[0-9a-f.]+ node=b micros=\\d+"),
+                      + " version=[0-9a-f.]+ node=b micros=\\d+ client=\\S+ address=\\S+"),
           sorted.getFirst());
       assertEquals(
           List.of("a", "b", "c"),

@@ -16,6 +16,7 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.view.ClusterEvent;
 import io.trefoil.storage.DiskSpace;
 import io.trefoil.transport.message.TransportCounters;
@@ -59,7 +60,7 @@ class NodeMetricsTest {
   @Test
   void everyMetricIsDescribed() {
     NodeMetrics metrics = metrics();
-    metrics.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
+    metrics.operationEnded(1, READ, Source.HOST, new Outcome.Found(Optional.empty()), 1);
     metrics.announced(new Event.PacketRejected("malformed"));
 
     // This registry keeps the buckets of a timer as meters of their own.
@@ -72,9 +73,10 @@ class NodeMetricsTest {
   @Test
   void operationsAreTimedByKindAndOutcome() {
     NodeMetrics metrics = metrics();
-    metrics.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 2_000_000);
-    metrics.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 4_000_000);
-    metrics.operationEnded(1, READ, new Outcome.Unknown(new Outcome.Reason.Forgotten()), 1);
+    metrics.operationEnded(1, READ, Source.HOST, new Outcome.Found(Optional.empty()), 2_000_000);
+    metrics.operationEnded(1, READ, Source.HOST, new Outcome.Found(Optional.empty()), 4_000_000);
+    metrics.operationEnded(
+        1, READ, Source.HOST, new Outcome.Unknown(new Outcome.Reason.Forgotten()), 1);
 
     var fails = registry.get("trefoil.operations").tags("op", "read", "outcome", "fail").timer();
     assertEquals(2, fails.count());

@@ -17,6 +17,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Outcome.Reason;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +36,17 @@ class OperationLogTest {
   @Test
   void coordinatorsLineTellsTheWholeOperation() {
     Operation create = new Operation.Put(APPLE, Value.of(new byte[0]), new Condition.Absent());
-    log.operationEnded(1, Request.of(create), new Outcome.Done(VERSION, 2), 812_999);
+    log.operationEnded(
+        1,
+        Request.of(create),
+        Source.of("the shop", "10.0.0.7:41230"),
+        new Outcome.Done(VERSION, 2),
+        812_999);
 
     assertEquals(
         List.of(
             "role=coordinator op=create outcome=success key=apple partition=17 version=1.2.3.4"
-                + " node=n1 micros=812"),
+                + " node=n1 micros=812 client=the%20shop address=10.0.0.7:41230"),
         lines);
   }
 
@@ -64,12 +70,12 @@ class OperationLogTest {
   void keysAreEscapedSoThatALineHasNoSpacesOrEndsButItsOwn() {
     Key hostile = new Key("a/b c\n%\"=é\u007f");
     Operation read = new Operation.Get(hostile, Consistency.LINEARIZABLE);
-    log.operationEnded(1, Request.of(read), new Outcome.Found(Optional.empty()), 0);
+    log.operationEnded(1, Request.of(read), Source.HOST, new Outcome.Found(Optional.empty()), 0);
 
     assertEquals(
         List.of(
             "role=coordinator op=read outcome=fail key=a/b%20c%0A%25%22=%C3%A9%7F partition=17"
-                + " version=- node=n1 micros=0"),
+                + " version=- node=n1 micros=0 client=- address=-"),
         lines);
   }
 

@@ -23,6 +23,7 @@ import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.TestCluster;
 import io.trefoil.runtime.settings.TrefoilSettings.Engine;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ class OperationTracingTest {
   void anOperationIsPartOfWhatItWasAskedWithin() {
     Span outer = tracer.spanBuilder("outer").startSpan();
     operationTracing.operationBegan(1, READ, Context.root().with(outer));
-    operationTracing.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
+    operationTracing.operationEnded(1, READ, Source.HOST, new Outcome.Found(Optional.empty()), 1);
     assertEquals(outer.getSpanContext().getSpanId(), only("trefoil read").getParentSpanId());
     assertEquals("fail", text(only("trefoil read"), "trefoil.outcome"));
   }
@@ -113,7 +114,7 @@ class OperationTracingTest {
     assertEquals(List.of(), named("replica read"));
     operationTracing.announced(new Event.VoterAnswered(1, 1, ALDER, false));
     assertEquals(Set.of("a"), voters("replica read"));
-    operationTracing.operationEnded(1, READ, new Outcome.Found(Optional.empty()), 1);
+    operationTracing.operationEnded(1, READ, Source.HOST, new Outcome.Found(Optional.empty()), 1);
 
     SpanData lost =
         named("replica read").stream()
@@ -129,7 +130,7 @@ class OperationTracingTest {
   void whatWasNotDoneIsAnErrorAndWhatComesLaterIsLeftAlone() {
     operationTracing.operationBegan(7, READ, Context.root());
     operationTracing.operationEnded(
-        7, READ, new Outcome.NotDone(new Outcome.Reason.Overloaded()), 1);
+        7, READ, Source.HOST, new Outcome.NotDone(new Outcome.Reason.Overloaded()), 1);
     assertEquals(StatusCode.ERROR, only("trefoil read").getStatus().getStatusCode());
     ask(7, ALDER);
     operationTracing.announced(new Event.VoterAnswered(7, 1, ALDER, true));

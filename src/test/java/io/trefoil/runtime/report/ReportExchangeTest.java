@@ -16,6 +16,8 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.report.BlockedPeer;
 import io.trefoil.core.model.report.IntervalCounts;
 import io.trefoil.core.model.report.NodeLoad;
+import io.trefoil.core.model.report.NodeTraffic;
+import io.trefoil.core.model.report.NodeTraffic.Usage;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.ReportMessage.NodeReport;
 import io.trefoil.core.model.report.ReportMessage.ReportWanted;
@@ -31,6 +33,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReportExchangeTest {
+
+  private static final NodeTraffic TRAFFIC =
+      new NodeTraffic(1, new Usage("", 1, 2, 3), List.of(), List.of(), List.of(), List.of());
 
   private static final NodeId A = new NodeId(1);
   private static final NodeId B = new NodeId(2);
@@ -262,6 +267,19 @@ class ReportExchangeTest {
   }
 
   @Test
+  void trafficAndDamageAreKnownWhileTheirMemberLives() {
+    b.setOwnDamaged(true);
+    round();
+    assertEquals(Map.of("n1", TRAFFIC, "n2", TRAFFIC), a.traffic(now));
+    assertTrue(a.isDamaged(B, now));
+
+    see(MemberState.DEAD);
+
+    assertEquals(Map.of("n1", TRAFFIC), a.traffic(now));
+    assertFalse(a.isDamaged(B, now));
+  }
+
+  @Test
   void intervalsThatWereNotWantedReplaceNothing() {
     read(a, 2, 1);
     reportOfB();
@@ -269,7 +287,17 @@ class ReportExchangeTest {
     a.heard(
         B,
         new NodeReport(
-            nonce, "x", 0, Long.MAX_VALUE, List.of(future), List.of(), 0, load, List.of()),
+            nonce,
+            "x",
+            0,
+            Long.MAX_VALUE,
+            List.of(future),
+            List.of(),
+            0,
+            load,
+            List.of(),
+            false,
+            Optional.empty()),
         now);
     assertEquals(Optional.of("x"), a.releaseOf(B));
     assertEquals(1, sample().reads());
@@ -277,7 +305,12 @@ class ReportExchangeTest {
 
   private ReportExchange exchange(NodeId id) {
     return new ReportExchange(
-        id, (to, message) -> network.add(new Sent(id, to, message)), () -> ++nonce, _ -> load, 0);
+        id,
+        (to, message) -> network.add(new Sent(id, to, message)),
+        () -> ++nonce,
+        _ -> load,
+        () -> TRAFFIC,
+        0);
   }
 
   private void meet(long runOfB) {

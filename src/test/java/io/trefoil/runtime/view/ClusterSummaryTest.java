@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.runtime.view.ClusterSummary.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,8 @@ class ClusterSummaryTest {
   }
 
   private boolean isCloned;
+  private List<String> damagedAt = List.of();
+  private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
 
   @Test
   void aCloneGivesNoAdviceAboutTheOutageThatItSeemsToSee() {
@@ -102,12 +105,13 @@ class ClusterSummaryTest {
   void overloadComesBeforeMovingDataAndNamesWhoRefusesAndWhoLacksCpu() {
     var members = List.of(loaded(1, 1_000, 3_000, 0, 0.02), loaded(2, 1_000, 0, 0, 0.099), idle(3));
     assertEquals(
-        new ClusterSummary(
-            "critical",
-            "The cluster is overloaded; 60 % of the requests are refused.",
-            "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or TRYAGAIN at n1. n2 is short of CPU.",
-            "Lower the load, give n2 more CPU, or add nodes. Spread the clients over all members. Refused requests did nothing, so clients can send them again."),
-        summary(members, 5, 0));
+        List.of(
+            new Finding(
+                "critical",
+                "The cluster is overloaded; 60 % of the requests are refused.",
+                "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or TRYAGAIN at n1. n2 is short of CPU.",
+                "Lower the load, give n2 more CPU, or add nodes. Spread the clients over all members. Refused requests did nothing, so clients can send them again.")),
+        summary(members, 5, 0).problems());
   }
 
   @Test
@@ -185,7 +189,8 @@ class ClusterSummaryTest {
 
     assertEquals("critical", summary.level());
     assertTrue(summary.message().startsWith("TCP is blocked from n1 to n2;"), summary.message());
-    assertTrue(summary.reason().contains("Also, n3 is dead. Of 10 requests"), summary.reason());
+    assertTrue(summary.reason().contains("Of 10 requests"), summary.reason());
+    assertEquals("n3 is dead.", summary.problems().getLast().message());
   }
 
   @Test
@@ -194,8 +199,43 @@ class ClusterSummaryTest {
         summary(List.of(idle(1), idle(2)), 0, 3, new BlockedPath("n1", List.of("n2"), "udp"));
 
     assertEquals("30 % of the keys are unavailable.", summary.message());
-    assertTrue(summary.reason().endsWith("Also, UDP is blocked from n1 to n2."), summary.reason());
-    assertTrue(summary.advice().contains("Allow UDP and TCP"), summary.advice());
+    Finding second = summary.problems().get(1);
+    assertTrue(second.message().startsWith("UDP is blocked from n1 to n2;"), second.message());
+    assertTrue(second.advice().contains("Allow UDP and TCP"), second.advice());
+  }
+
+  @Test
+  void everyProblemIsListedWithTheWorstFirst() {
+    damagedAt = List.of("n2");
+    var full = member(1, MemberState.ALIVE, 100, Optional.empty());
+
+    assertEquals(
+        List.of(
+            "n1 is out of disk space; writes may be refused.",
+            "n3 is dead.",
+            "Replicas are damaged at n2."),
+        summary(List.of(full, idle(2), dead(3)), 5, 0).problems().stream()
+            .map(Finding::message)
+            .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.8, 1,   10, 0,  One hot key has taken 80 %",
+    "0.8, 1,   0,  10, One hot key has taken 80 %",
+    "0.1, 0.9, 10, 0,  One client has taken 90 %",
+    "0.1, 0.9, 0,  10, Of 100 requests",
+    "0.1, 0.4, 10, 0,  Of 100 requests"
+  })
+  void aKeyOrClientThatCausesAnOverloadIsPointedTo(
+      double key, double client, int refused, int failed, String reason) {
+    busiest = new ClusterView.Busiest(key, client);
+
+    var summary = summary(List.of(loaded(1, 90, refused, failed, 0), idle(2), idle(3)), 0, 0);
+
+    assertTrue(summary.reason().startsWith(reason), summary.reason());
+    assertEquals(reason.startsWith("One"), summary.advice().contains("'trefoil top'"));
+    assertEquals(reason.startsWith("Of"), summary.advice().contains("a slow disk"));
   }
 
   private static BlockedPath tcp(String from, String... to) {
@@ -301,6 +341,7 @@ class ClusterSummaryTest {
             Optional.empty(),
             0,
             List.of(),
+            damagedAt,
             List.of(),
             List.of(),
             List.of(),
@@ -308,6 +349,7 @@ class ClusterSummaryTest {
             List.of(),
             List.of(blocked),
             isCloned,
+            busiest,
             members,
             activities));
   }

@@ -60,6 +60,7 @@ class ClusterViewTest {
             Optional.empty(),
             0,
             List.of(7),
+            List.of("n1"),
             List.of(),
             List.of(),
             List.of(),
@@ -67,6 +68,7 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             false,
+            ClusterView.Busiest.NONE,
             List.of(
                 new Member(
                     "n1",

@@ -18,6 +18,7 @@ import io.trefoil.wire.packet.PacketCodec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,8 @@ class NodeReportCodecTest {
     var load = new NodeLoad(1, 2, -3, 4, 5, 6, 7, 8);
     var wire =
         NodeReportCodec.encode(
-            new NodeReport(1, "", 0, 2, List.of(), List.of(), 0, load, List.of()));
+            new NodeReport(
+                1, "", 0, 2, List.of(), List.of(), 0, load, List.of(), false, Optional.empty()));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
   }
 
@@ -55,7 +57,17 @@ class NodeReportCodecTest {
     var load = new NodeLoad(most, most, most, most, most, most, Long.MAX_VALUE, Long.MAX_VALUE);
     var report =
         new NodeReport(
-            -1, "x".repeat(64), Long.MIN_VALUE, -1, List.of(), List.of(), -1, load, blocked);
+            -1,
+            "x".repeat(64),
+            Long.MIN_VALUE,
+            -1,
+            List.of(),
+            List.of(),
+            -1,
+            load,
+            blocked,
+            true,
+            Optional.empty());
 
     int bytes = EncodedMessage.of(new Message.OfReport(report)).bytes();
 
@@ -72,7 +84,7 @@ class NodeReportCodecTest {
 
   @Test
   void aLongMessageIsCutBetweenCharacters() {
-    assertEquals("🌿".repeat(199) + "…", entry(1, "🌿".repeat(1_000)).message());
+    assertEquals("🌿".repeat(255) + "…", entry(1, "🌿".repeat(1_000)).message());
   }
 
   private static TimelineEntry entry(long millis, String message) {
@@ -84,7 +96,8 @@ class NodeReportCodecTest {
       String release, List<IntervalCounts> intervals, List<TimelineEntry> entries) {
     var wire =
         NodeReportCodec.encode(
-            new NodeReport(1, release, 0, 2, intervals, entries, 0, LOAD, List.of()));
+            new NodeReport(
+                1, release, 0, 2, intervals, entries, 0, LOAD, List.of(), false, Optional.empty()));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
   }
 }

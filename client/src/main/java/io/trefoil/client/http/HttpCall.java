@@ -101,6 +101,19 @@ public final class HttpCall {
   }
 
   /**
+   * The announcement of a bulk operation for the audit log. It is refused if the client lacks the
+   * right to the prefix.
+   *
+   * @param action {@code delete}, {@code restore} or {@code backup}
+   * @param prefix empty for all keys
+   */
+  public static HttpCall announcement(String action, String prefix) {
+    String path = "/v1/kv:announce?action=" + action + "&prefix=" + KeyPath.parameter(prefix);
+    // A failure has changed no key, so it is handled like that of a read.
+    return post(path, "").repeated(Repeat.READ);
+  }
+
+  /**
    * Returns a copy with a header. Setting {@link #IDEMPOTENCY_KEY} changes the rule {@code NEVER}
    * to {@code WHILE_KNOWN}.
    *

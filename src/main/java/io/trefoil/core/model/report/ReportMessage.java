@@ -1,6 +1,7 @@
 package io.trefoil.core.model.report;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// A request for a node's statistics, timeline and load, or the answer to it (decision 0070); or a
@@ -24,6 +25,8 @@ public sealed interface ReportMessage {
   /// @param last the number of the node's latest entry in this run
   /// @param load the node's last few seconds, whichever intervals were wanted
   /// @param blocked the members that the node cannot reach, those over TCP first
+  /// @param isDamaged whether the node has damaged replicas
+  /// @param traffic empty if no interval was wanted, so that every other report stays short
   record NodeReport(
       long nonce,
       String release,
@@ -33,15 +36,17 @@ public sealed interface ReportMessage {
       List<TimelineEntry> entries,
       long last,
       NodeLoad load,
-      List<BlockedPeer> blocked)
+      List<BlockedPeer> blocked,
+      boolean isDamaged,
+      Optional<NodeTraffic> traffic)
       implements ReportMessage {
 
     /// The maximum number of timeline entries in one report.
     public static final int MAX_ENTRIES = 100;
 
-    /// Whether it has neither intervals nor entries, so that it fits into a datagram.
+    /// Whether it has no intervals, entries or traffic, so that it fits into a datagram.
     public boolean isShort() {
-      return intervals.isEmpty() && entries.isEmpty();
+      return intervals.isEmpty() && entries.isEmpty() && traffic.isEmpty();
     }
   }
 

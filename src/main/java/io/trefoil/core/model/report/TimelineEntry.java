@@ -13,8 +13,8 @@ import java.util.TreeMap;
 public record TimelineEntry(
     long millis, String kind, Severity severity, String message, Map<String, String> fields) {
 
-  /// The maximum number of characters in each text. Longer texts are cut.
-  public static final int MAX_TEXT_LENGTH = 400;
+  /// The maximum number of characters in each text. Longer texts are cut, but any prefix fits.
+  public static final int MAX_TEXT_LENGTH = 512;
 
   /// How much an entry matters.
   public enum Severity {
