@@ -23,7 +23,7 @@ public final class GatedFacade extends FakeFacade {
 
   /// A node without keys.
   public GatedFacade(Vertx vertx) {
-    super(vertx, null);
+    super(vertx, new NodeStatus());
   }
 
   @Override

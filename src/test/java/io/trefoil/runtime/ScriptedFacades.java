@@ -21,7 +21,7 @@ public final class ScriptedFacades {
   /// A facade that leaves groups of operations to a script.
   public static NodeFacade executing(
       Vertx vertx, Function<List<Request>, Uni<List<Outcome>>> script) {
-    return new NodeFacade(vertx, null) {
+    return new NodeFacade(vertx, new NodeStatus()) {
       @Override
       public Uni<List<Outcome>> executeAll(List<Request> requests, Source source) {
         return script.apply(requests);
@@ -32,7 +32,7 @@ public final class ScriptedFacades {
   /// A facade that leaves listings and each operation to scripts.
   public static NodeFacade listing(
       Vertx vertx, Function<Selection.ByKey, KeysView> pages, Function<Request, Outcome> script) {
-    return new NodeFacade(vertx, null) {
+    return new NodeFacade(vertx, new NodeStatus()) {
       @Override
       public Uni<KeysView> keys(
           KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
