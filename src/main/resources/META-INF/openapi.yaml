@@ -1602,7 +1602,7 @@ components:
             type: urn:trefoil:problem:value-too-large
             title: The value is too large
             status: 413
-            detail: The value has more than 1048576 bytes, which is the limit of this store.
+            detail: The body has more than 1048576 bytes, which is the limit for this request.
             outcome: none
     DiskFull:
       description: |

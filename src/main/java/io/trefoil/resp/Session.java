@@ -214,7 +214,10 @@ public final class Session {
   /// @param command empty if it is not known which command of a script or an EXEC has failed
   void refused(String command, KeyName key, ProblemException refusal) {
     if (caller != null) {
-      keys().traffic().refused(caller, ("Redis " + command).strip(), nameOf(key), refusal);
+      keys()
+          .traffic()
+          .refused(
+              caller, "Redis " + (command.isEmpty() ? "command" : command), nameOf(key), refusal);
     }
   }
 

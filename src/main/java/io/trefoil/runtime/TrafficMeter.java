@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.datasketches.frequencies.ErrorType;
 import org.apache.datasketches.frequencies.FrequentItemsSketch;
@@ -35,6 +36,8 @@ public final class TrafficMeter {
 
   /// After each so many samples in a slot, one more request is skipped between two samples.
   private static final int SAMPLES_PER_STEP = 100;
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
   private final LongSupplier nanos;
 
@@ -139,10 +142,10 @@ public final class TrafficMeter {
     keep(slow, incident, incident.key());
   }
 
-  /// Keeps a refused request. It replaces the one of the same client, request and kind, so that a
-  /// flood does not hide the refusals of other clients.
-  public synchronized void refused(Incident incident, String kind) {
-    keep(refused, incident, kind);
+  /// Keeps a refused request. It replaces the one of the same client, request and cause, apart from
+  /// numbers in the cause. So a flood does not hide the other refusals.
+  public synchronized void refused(Incident incident) {
+    keep(refused, incident, NUMBER.matcher(incident.cause()).replaceAll(""));
   }
 
   private static void keep(

@@ -37,9 +37,7 @@ public final class TrafficRecorder {
   /// @param key its first key, or its prefix; empty if that is not known
   public void refused(Caller caller, String request, String key, ProblemException refusal) {
     if (refusal.isOfLimit() && !caller.isWarmUp()) {
-      meter.refused(
-          incident(caller, request, key, refusal.getMessage(), 0),
-          refusal.problem().kind().label());
+      meter.refused(incident(caller, request, key, refusal.getMessage(), 0));
     }
   }
 
@@ -52,7 +50,9 @@ public final class TrafficRecorder {
     if (micros >= SLOW_MICROS) {
       Operation operation = request.operation();
       String key = HiddenKeys.contains(operation.key()) ? "" : operation.key().text();
-      slow(source, operation.kind().label(), key, causeOf(source, request, outcome));
+      String name =
+          operation instanceof Operation.Call ? "Redis command" : operation.kind().label();
+      slow(source, name, key, causeOf(source, request, outcome));
     }
   }
 

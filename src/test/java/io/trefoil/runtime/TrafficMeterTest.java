@@ -62,14 +62,23 @@ class TrafficMeterTest {
 
   @Test
   void aFloodOfRefusalsHidesNoOtherClient() {
-    meter.refused(refusal("ann", "a"), "value-too-large");
+    meter.refused(refusal("ann", "a"));
     for (int i = 0; i < 1_000; i++) {
-      meter.refused(refusal("bob", "k" + i), "overloaded");
+      meter.refused(refusal("bob", "k" + i));
     }
 
     assertEquals(
         List.of(refusal("ann", "a"), new Incident(0, "bob", "PUT", "k999", "No.", 0, 1_000)),
         meter.report().refused());
+  }
+
+  @Test
+  void refusalsAreMergedOnlyIfTheirCausesDifferInNumbers() {
+    for (String cause : List.of("It has 5 keys.", "It has 7 bytes.", "It has 16 keys.")) {
+      meter.refused(new Incident(0, "ann", "PUT", "a", cause, 0, 1));
+    }
+
+    assertEquals(List.of(1L, 2L), meter.report().refused().stream().map(Incident::count).toList());
   }
 
   @Test

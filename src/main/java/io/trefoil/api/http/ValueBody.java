@@ -143,7 +143,7 @@ public final class ValueBody {
   private static String checkHead(MultiMap headers, int limit) {
     String contentType = contentTypeOf(headers);
     if (contentLength(headers) > limit) {
-      throw tooLarge(limit);
+      throw bodyTooLarge(limit);
     }
     return contentType;
   }
@@ -186,7 +186,7 @@ public final class ValueBody {
       return;
     }
     if (newLength > limit) {
-      refuse(tooLarge(limit));
+      refuse(bodyTooLarge(limit));
       return;
     }
     try {
@@ -285,6 +285,14 @@ public final class ValueBody {
         Problem.of(
             ProblemKind.VALUE_TOO_LARGE,
             "The value has more than " + limit + " bytes, which is the limit of this store."));
+  }
+
+  /// The body may be a value, a batch or a transaction, and each has its own limit.
+  private static ProblemException bodyTooLarge(int limit) {
+    return new ProblemException(
+        Problem.of(
+            ProblemKind.VALUE_TOO_LARGE,
+            "The body has more than " + limit + " bytes, which is the limit for this request."));
   }
 
   private static ProblemException tooSlow(Duration time) {

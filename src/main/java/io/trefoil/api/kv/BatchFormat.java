@@ -82,6 +82,11 @@ final class BatchFormat {
     };
   }
 
+  /// The key that an operation names, valid or not; empty if it names none.
+  static String keyOf(JsonObject operation) {
+    return operation.getValue("key") instanceof String key ? key : "";
+  }
+
   /// Makes the answer from the outcomes, in the form of the request's body.
   static Function<List<JsonObject>, Response> answerTo(Value body) {
     return isLines(body) ? BatchFormat::linesOf : BatchFormat::documentOf;

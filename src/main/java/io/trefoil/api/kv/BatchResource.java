@@ -87,14 +87,16 @@ public class BatchResource {
     for (int i = 0; i < texts.size(); i++) {
       int index = i;
       Consumer<Problem> refused = problem -> results.set(index, answers.document(problem));
+      String key = "";
       try {
-        BatchOperation operation =
-            BatchOperation.parse(format.objectOf(texts.get(i)), options, limits);
+        JsonObject json = format.objectOf(texts.get(i));
+        key = BatchFormat.keyOf(json);
+        BatchOperation operation = BatchOperation.parse(json, options, limits);
         Consumer<Outcome> executed =
             outcome -> results.set(index, answer(caller, operation, outcome));
         items.add(new KeyService.Item(operation.request(), executed, refused));
       } catch (ProblemException malformed) {
-        results.set(index, failure(caller, "", malformed));
+        results.set(index, failure(caller, key, malformed));
       }
     }
     return service.batch(caller, items, () -> Uni.join().all(results).andFailFast().map(form));

@@ -82,7 +82,7 @@ public class TransactionResource {
   }
 
   private Uni<Response> run(Value body, RequestOptions options, RoutingContext http) {
-    var transaction = new OperationList(parse(body, options));
+    var transaction = new OperationList(parse(body, options, http));
     ProblemAnswers.nameKey(http, transaction.key().text());
     if (transaction.bytes() > Operation.Transaction.MAX_WRITE_BYTES) {
       throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
@@ -100,12 +100,13 @@ public class TransactionResource {
                     : refusal(transaction, outcome));
   }
 
-  private List<Request> parse(Value body, RequestOptions options) {
+  private List<Request> parse(Value body, RequestOptions options, RoutingContext http) {
     List<Request> operations = new ArrayList<>();
     for (Object each : format.operations(body)) {
       try {
-        operations.add(
-            BatchOperation.parseInTransaction(format.objectOf(each), options, limits).request());
+        JsonObject json = format.objectOf(each);
+        ProblemAnswers.nameKey(http, BatchFormat.keyOf(json));
+        operations.add(BatchOperation.parseInTransaction(json, options, limits).request());
       } catch (ProblemException wrong) {
         throw new ProblemException(
             Problem.of(

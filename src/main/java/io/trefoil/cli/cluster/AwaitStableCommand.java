@@ -63,7 +63,7 @@ public final class AwaitStableCommand extends ResultCommand {
           return view;
         }
         failure = unstable(view);
-        why = textOf(view.path("summary"), "message", "reason");
+        why = obstacles(view.path("summary"));
       } catch (CommandFailedException e) {
         failure = e;
         why = e.getMessage();
@@ -75,6 +75,17 @@ public final class AwaitStableCommand extends ResultCommand {
       report.waiting(why);
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  /// The worst problem need not be the one that keeps the cluster from being stable.
+  private static String obstacles(JsonNode summary) {
+    return summary.path("problems").size() > 1
+        ? summary
+            .path("problems")
+            .valueStream()
+            .map(each -> textOf(each, "message"))
+            .collect(Collectors.joining(" "))
+        : textOf(summary, "message", "reason");
   }
 
   private static String textOf(JsonNode summary, String... fields) {

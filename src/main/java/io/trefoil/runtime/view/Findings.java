@@ -58,19 +58,17 @@ final class Findings {
     if (view.cloned()) {
       return List.of(CLONED);
     }
+    boolean isOutage = unavailable().isPresent();
+    List<Finding> ofMembers =
+        Stream.of(away().filter(_ -> !isOutage), awaited(), outdated(), damaged(), tooFew())
+            .flatMap(Optional::stream)
+            .toList();
     List<Finding> all = new ArrayList<>(failures);
-    Stream.of(
-            unavailable().isPresent() ? Optional.<Finding>empty() : away(),
-            awaited(),
-            outdated(),
-            damaged(),
-            silent(),
-            tooFew())
-        .forEach(each -> each.ifPresent(all::add));
-    boolean isOnlyUnstable = all.isEmpty();
+    all.addAll(ofMembers);
+    silent().ifPresent(all::add);
     joining()
         .or(this::starting)
-        .or(() -> isOnlyUnstable ? unstable() : Optional.empty())
+        .or(() -> unstable().filter(_ -> !isOutage && ofMembers.isEmpty()))
         .ifPresent(all::add);
     twoZones().ifPresent(all::add);
     all.sort(Comparator.comparingInt(each -> LEVELS.indexOf(each.level())));
@@ -152,25 +150,23 @@ final class Findings {
         cause.advice());
   }
 
-  /// A member that is away is named too, because requests may have waited for it. A suspect that
-  /// still reports its load is only slow.
+  /// If no key or client stands out, a member that is away is named, because requests may have
+  /// waited for it. A suspect that still reports its load is only slow.
   private Finding unserved(UnservedRequests requests) {
     List<String> away =
         notAlive().stream().filter(member -> member.load().isEmpty()).map(Member::name).toList();
-    if (!away.isEmpty()) {
-      return new Finding(
-          requests.level(),
-          requests.message(),
-          are(away) + " away. " + requests.reason(),
-          "Start the nodes that have stopped, or fix the network. If that does not help: "
-              + requests.advice());
-    }
     Optional<String> culprit = requests.culprit(view.busiest());
-    return new Finding(
-        requests.level(),
-        requests.message(),
-        culprit.map(text -> text + " ").orElse("") + requests.reason(),
-        culprit.isPresent() ? requests.adviceOnCulprit() : requests.advice());
+    String cause = "";
+    String advice = requests.advice();
+    if (culprit.isPresent()) {
+      cause = culprit.get() + " ";
+      advice = requests.adviceOnCulprit();
+    } else if (!away.isEmpty()) {
+      cause = are(away) + " away. ";
+      advice =
+          "Start the nodes that have stopped, or fix the network. If that does not help: " + advice;
+    }
+    return new Finding(requests.level(), requests.message(), cause + requests.reason(), advice);
   }
 
   /// Nothing is known of a silent member's requests, so the summary must not say that all is well.

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,19 +90,26 @@ public record TrafficView(
   /// @param reports by the name of their member
   public static TrafficView of(Map<String, NodeTraffic> reports, List<String> missing) {
     Collection<NodeTraffic> all = reports.values();
+    Usage total = all.stream().map(NodeTraffic::total).reduce(Usage.NONE, Usage::plus);
     return new TrafficView(
         all.stream().mapToLong(NodeTraffic::millis).max().orElse(0) / 1e3,
-        Load.of(all.stream().map(NodeTraffic::total).reduce(Usage.NONE, Usage::plus)),
-        top(all.stream().flatMap(report -> report.keys().stream())),
-        top(all.stream().flatMap(report -> report.clients().stream())),
+        Load.of(total),
+        top(all.stream().flatMap(report -> report.keys().stream()), key -> standsOut(key, total)),
+        top(all.stream().flatMap(report -> report.clients().stream()), _ -> true),
         latest(reports, NodeTraffic::slow),
         latest(reports, NodeTraffic::refused),
         missing);
   }
 
-  private static List<Load> top(Stream<Usage> parts) {
+  private static List<Load> top(Stream<Usage> parts, Predicate<Usage> isShown) {
     Map<String, Usage> sums = parts.collect(Collectors.toMap(Usage::name, it -> it, Usage::plus));
-    return Usage.top(sums.values()).stream().map(Load::of).toList();
+    return Usage.top(sums.values()).stream().filter(isShown).map(Load::of).toList();
+  }
+
+  /// Whether a key has a hundredth of the total by some measure. The others are chance samples.
+  private static boolean standsOut(Usage key, Usage total) {
+    return Usage.MEASURES.stream()
+        .anyMatch(measure -> measure.applyAsLong(key) > measure.applyAsLong(total) / 100);
   }
 
   private static List<Line> latest(

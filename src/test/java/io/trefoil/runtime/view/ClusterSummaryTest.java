@@ -111,7 +111,8 @@ class ClusterSummaryTest {
                 "The cluster is overloaded; 60 % of the requests are refused.",
                 "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or TRYAGAIN at n1. n2 is short of CPU.",
                 "Lower the load, give n2 more CPU, or add nodes. Spread the clients over all members. Refused requests did nothing, so clients can send them again.")),
-        summary(members, 5, 0).problems());
+        summary(members, 5, 0).problems().subList(0, 1));
+    assertEquals("Data is moving.", summary(members, 5, 0).problems().getLast().message());
   }
 
   @Test
@@ -236,6 +237,16 @@ class ClusterSummaryTest {
     assertTrue(summary.reason().startsWith(reason), summary.reason());
     assertEquals(reason.startsWith("One"), summary.advice().contains("'trefoil top'"));
     assertEquals(reason.startsWith("Of"), summary.advice().contains("a slow disk"));
+  }
+
+  @Test
+  void aMemberThatIsAwayHidesNoHotKey() {
+    busiest = new ClusterView.Busiest(0.9, 1);
+
+    var summary = summary(List.of(loaded(1, 90, 10, 0, 0), idle(2), dead(3)), 0, 0);
+
+    assertTrue(summary.reason().startsWith("One hot key"), summary.reason());
+    assertEquals("n3 is dead.", summary.problems().getLast().message());
   }
 
   private static BlockedPath tcp(String from, String... to) {
