@@ -107,7 +107,7 @@ public final class TrafficRecorder {
   }
 
   private static long bytesOf(Request request, Outcome outcome) {
-    return request.operation().valueBytes() + outcome.foundBytes() + outcome.replyBytes();
+    return (long) request.operation().valueBytes() + outcome.foundBytes() + outcome.replyBytes();
   }
 
   private void slow(CallerSource source, String request, String key, String cause) {
