@@ -41,9 +41,9 @@ class TrafficMeterTest {
     NodeTraffic traffic = meter.report();
 
     assertEquals(List.of("hot"), traffic.keys().stream().map(Usage::name).toList());
-    assertEquals(60_000, traffic.keys().getFirst().requests(), 15_000);
-    assertEquals(600_000, traffic.total().requests(), 30_000);
-    assertEquals(25_000, samples, 5_000);
+    assertEquals(60_000, (double) traffic.keys().getFirst().requests(), 15_000);
+    assertEquals(600_000, (double) traffic.total().requests(), 30_000);
+    assertEquals(25_000, (double) samples, 5_000);
   }
 
   @Test
