@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Uses three nodes for an hour, and kills one every few minutes. The clients use transactions, expiry, a watch, locks,
-pub/sub and both protocols."""
+pub/sub, pipelines and both protocols. Some of them live for only a few requests."""
 
 import argparse
+import http.client
 import itertools
 import json
 import random
+import secrets
 import signal
 import subprocess
 import sys
@@ -15,6 +17,7 @@ from pathlib import Path
 
 from checked import Clients
 from clusters import Trefoil, disk_mib
+from resp import memory
 
 # Notes the fencing token. Only one process can have the file's lock, which ends with it.
 HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_FENCING_TOKEN >&9; sleep 10'
@@ -22,7 +25,7 @@ ACCOUNTS = [f"accounts/{n}" for n in range(10)]
 
 
 class SoakClients(Clients):
-    JOBS = (*Clients.JOBS, "lock", "lock", "transfer", "transfer", "audit", "pubsub")
+    JOBS = (*Clients.JOBS, "lock", "lock", "transfer", "transfer", "audit", "pubsub", "pipeline", "visitor", "visitor")
 
     def transact(self, operations):
         """The numbers in the keys of a transaction."""
@@ -59,6 +62,42 @@ class SoakClients(Clients):
             self.counts["messages" if is_counted else "messages not delivered"] += 1
             self.expect(not is_counted or b"hello\r\n" in pushed, f"the message on {channel} is lost")
 
+    def pipeline(self, _):
+        """Writes and reads 20 new keys. Commands may fail during a kill, but a read must see the write before it."""
+        number = b"%d" % next(self.numbers)
+        keys = [b"piped/%s/%d" % (number, n) for n in range(20)]
+        try:
+            with self.connect_redis(random.randrange(3)) as link, link.makefile("rb") as replies:
+                link.sendall(b"".join(b"SET %s %s EX 60\r\nGET %s\r\n" % (key, number, key) for key in keys))
+                for key in keys:
+                    written, head = replies.readline(), replies.readline()
+                    value = replies.readline() if head.startswith(b"$") and head != b"$-1\r\n" else b""
+                    if written == b"+OK\r\n" and (head == b"$-1\r\n" or value.endswith(b"\n")):
+                        self.expect(value.strip() == number, f"{key} is {value} after SET {number}")
+        except OSError:
+            pass
+
+    def visitor(self, _):
+        """A client with an address, a session, a key and a watch of its own, which leaves without cleaning up."""
+        name = secrets.token_hex(8)
+        address = ("127." + ".".join(str(random.randrange(1, 255)) for _ in range(3)), 0)
+        port = self.cluster.port + random.randrange(3)
+        watch, link = (http.client.HTTPConnection("127.0.0.1", port, 10, address) for _ in range(2))
+        try:
+            watch.request("GET", "/v1/watch?" + random.choice([f"key=visitors/{name}/a", f"prefix=visitors/{name}/"]))
+            events = watch.getresponse()
+            for number, key in enumerate([f"{name}/a", str(random.randrange(100))], 1):
+                link.request("PUT", f"/v1/kv/visitors/{key}", name,
+                             {"Idempotency-Key": f"trefoil-session:{name}:{number}", "Trefoil-TTL": "30s"})
+                link.getresponse().read()
+            self.counts["visitors told"] += b"event:put\n" in events
+            events.close()
+        except (OSError, http.client.HTTPException):
+            pass
+        finally:
+            watch.close()
+            link.close()
+
     def lock(self, _):
         endpoints = self.cluster.endpoints()
         ended = subprocess.run([*self.cluster.launcher(), "lock", "soak", "-e", endpoints, "--wait", "120", "--",
@@ -68,19 +107,22 @@ class SoakClients(Clients):
     def check_all(self):
         super().check_all()
         self.expect(self.counts["messages"], "no message was delivered")
+        self.expect(self.counts["visitors told"], "no short-lived watch was told its write")
         tokens = list(map(int, (self.cluster.folder / "tokens").read_text().split()))
         self.expect(tokens == sorted(set(tokens)), "fencing tokens do not rise")
 
 
 def levels(cluster):
-    """Of the node that is never killed."""
+    """Of the node that is never killed. Only Java can be made to collect its garbage, and tells its live heap."""
     with urllib.request.urlopen(f"http://127.0.0.1:{cluster.port}/q/metrics") as answer:
         lines = answer.read().decode().splitlines()
     heap, store = (sum(float(line.split()[-1]) for line in lines if line.startswith(name)) / 2**20
                    for name in ('jvm_memory_committed_bytes{area="heap"', "trefoil_storage_memory_bytes"))
-    return (f"{cluster.mib(0, 'VmRSS'):.0f} MiB resident (heap {heap:.0f}, store {store:.0f}, "
+    resident = cluster.mib(0, "VmRSS")
+    live = memory(cluster).get("heap_mib")
+    return (f"{resident:.0f} MiB resident (heap {heap:.0f}{f', of it live {live:.1f}' if live else ''}, store {store:.0f}, "
             f"files {cluster.mib(0, 'RssFile'):.0f}), {disk_mib(cluster.folder / 'n0')} MiB on disk, "
-            f"{len(list(cluster.proc(0, 'fd').iterdir()))} descriptors")
+            f"{len(list(cluster.proc(0, 'fd').iterdir()))} descriptors, {len(list(cluster.proc(0, 'task').iterdir()))} threads")
 
 
 def main():
