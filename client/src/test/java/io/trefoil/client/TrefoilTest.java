@@ -256,7 +256,7 @@ class TrefoilTest extends StandIns {
             Reply.done(page),
             Reply.done("{\"outcomes\":[{\"status\":204,\"version\":\"v\"}]}"));
     assertEquals(1, open(builder(node)).deletePrefix("lo"));
-    assertEquals("/v1/kv:announce?action=delete&prefix=lo", node.seen.getFirst().target());
+    assertEquals("/v1/kv:announce?action=delete&prefix=lo", node.seen.get(0).target());
     assertFalse(node.seen.get(2).body().contains("locks/held"));
   }
 }

@@ -120,7 +120,8 @@ class DescriptionIT {
               "listKeys 200",
               "watchKeys 200",
               "runBatch 200",
-              "runTransaction 200"),
+              "runTransaction 200",
+              "announce 204"),
           answers);
       assertEquals("hello", body(operations.nth(2)));
       assertTrue(body(operations.nth(5)).contains("\"ready\""));
