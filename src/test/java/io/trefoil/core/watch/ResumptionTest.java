@@ -64,6 +64,53 @@ class ResumptionTest extends WatchFixture {
     assertEquals(List.of(new Key("a")), rewritten);
   }
 
+  /// This node has skipped the second write in both logs. The watcher knows it, and has never heard
+  /// node 3, so its position does not prove that it has seen the first write.
+  @Test
+  void aChangeFromBeforeASkippedPartOfTheLogsIsNotSent() {
+    begin();
+    answer(1, 1, 1, List.of(change("a", 1)));
+    answer(3, 1, 1, List.of(change("a", 1)));
+    IntStream.rangeClosed(1, 3).forEach(node -> answer(node, 1, 3, List.of()));
+
+    resumeAndExpectTheSecondWrite("1.0000000000000001-1-2.0000000000000002-1-2");
+  }
+
+  /// This node began to read the log of node 1 after the second write. Node 2 has yet to accept
+  /// that write, and node 3 is slow to report it.
+  @Test
+  void aChangeIsNotSentUntilAMajorityOfItsLogsHasPassedTheBarrier() {
+    watch(1, Optional.empty());
+    answer(1, 1, 3, List.of());
+    answer(2, 1, 1, List.of(change("a", 1)));
+    answer(3, 1, 1, List.of(change("a", 1)));
+
+    resumeAndExpectTheSecondWrite(
+        "1.0000000000000001-1-2.0000000000000002-1-1.0000000000000003-1-0");
+  }
+
+  private void resumeAndExpectTheSecondWrite(String position) {
+    events.clear();
+    watch(2, Optional.of(position));
+    twoAnswer(List.of());
+    twoAnswer(List.of());
+    passSeconds(1);
+    assertEquals(List.of(), toldKeys());
+    assertEquals(List.of(new Key("a")), rewritten);
+
+    Version second = change("a", 2).version();
+    var again = new HeldKey(new Key("a"), change("a", 3).accepted(), second, false, 0);
+    twoAnswer(List.of(again));
+    assertTrue(lastBeginning().isResumed());
+    assertEquals(second, lastChange().version());
+  }
+
+  private void twoAnswer(List<HeldKey> changes) {
+    for (int node = 1; node <= 2; node++) {
+      answer(node, 1, questions.get(new NodeId(node)).after() + 1, changes);
+    }
+  }
+
   /// Another node has told the second write. This one heard of it only in the next epoch.
   @Test
   void noOlderChangeIsToldWhileANewerOneIsUndecided() {

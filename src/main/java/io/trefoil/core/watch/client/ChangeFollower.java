@@ -413,7 +413,7 @@ public final class ChangeFollower {
   /// their quorum, sends new positions, and stops following when no watcher has come for a while.
   public void checkDue(WatchTurn turn) {
     sweep(turn);
-    open.check(turn.nanos());
+    open.check(pending.unconfirmed(), turn.nanos());
     if (isReviewDue || watchers.anyMatch(origin -> !origin.ahead().isEmpty())) {
       review(_ -> true, turn);
     }

@@ -1,5 +1,6 @@
 package io.trefoil.core.watch.client;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
@@ -205,6 +206,11 @@ final class Coverage {
   /// Whether the voters whose feeds pass a test are a quorum of every watched partition.
   boolean isQuorum(WatchedKeys keys, Predicate<Feed> counts) {
     return missing(keys, counts).isEmpty();
+  }
+
+  /// Whether every quorum of a key includes a voter whose feed passes a test.
+  boolean isInEveryQuorum(Key key, Predicate<Feed> counts) {
+    return Quorum.isBlocked(set(directory.partitionOf(key)), nodes(counts));
   }
 
   /// The voters whose feeds fail a test, in the watched partitions where those that pass are no

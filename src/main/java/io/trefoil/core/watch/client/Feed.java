@@ -294,6 +294,11 @@ final class Feed {
     }
   }
 
+  /// Whether this node has read the log from a change on, and has skipped and forgotten nothing.
+  boolean isReadSince(Place place) {
+    return place.run() == log && place.number() > start;
+  }
+
   /// Whether no watcher needs an unread change, because it was in the log before this node started
   /// to read it for its key, and lies before the marks of all resumed watchers.
   boolean isOld(long number) {

@@ -368,7 +368,9 @@ final class OpenChanges {
 
   /// Handles the keys whose reports are overdue: old changes become ignored, and the keys of new
   /// changes are rewritten, with exponential backoff.
-  void check(long nowNanos) {
+  ///
+  /// @param further more keys to rewrite, as far as the limit allows
+  void check(Set<Key> further, long nowNanos) {
     List<Key> undecided = new ArrayList<>();
     open.forEach(
         (key, one) -> {
@@ -383,6 +385,10 @@ final class OpenChanges {
             undecided.add(key);
           }
         });
+    further.stream()
+        .filter(key -> !open.containsKey(key) || open.get(key).state != State.NEW)
+        .limit(MAX_REWRITES - undecided.size())
+        .forEach(undecided::add);
     if (rules.contains(Rule.FINISH_CHANGES)) {
       undecided.forEach(rewriter::rewrite);
     }

@@ -9,6 +9,7 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import io.trefoil.core.watch.protocol.WatchTurn;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The watchers that wait for their first event, [WatchEvent.Began]. This class decides whether a
 /// watcher *resumes* from its position and is sent what it has missed, or must *resync*: it is told
@@ -86,6 +88,9 @@ final class PendingWatchers {
   /// How many missed changes the current [#admit] has sent. Beyond [#MAX_MISSED], further watchers
   /// wait for the next call, so that their lists do not all take memory at once.
   private int sent;
+
+  /// The keys for which the latest [#admit] kept a watcher waiting; see [#areLatest].
+  private final Set<Key> unconfirmed = new LinkedHashSet<>();
 
   /// What a watcher asks for.
   ///
@@ -171,6 +176,7 @@ final class PendingWatchers {
   /// @param isHeard whether a voter still answers
   void admit(Predicate<Feed> isHeard, WatchTurn turn) {
     sent = 0;
+    unconfirmed.clear();
     for (Wish wish : List.copyOf(groups.keySet())) {
       Predicate<Feed> isRead = feed -> feed.isCaughtUp() && feed.hasRead(wish.keys());
       if (coverage.isQuorum(wish.keys(), isHeard.and(isRead))) {
@@ -201,7 +207,10 @@ final class PendingWatchers {
     // is clear which changes to send.
     if (coverage.isSure(keys, origin.keeping(node -> hasPassed.test(feeds.get(node))))) {
       WatchPosition placed = placed(from);
-      if (sent < MAX_MISSED && !open.isUndecided(keys) && isInOrder(wish, placed, origin, turn)) {
+      if (sent < MAX_MISSED
+          && !open.isUndecided(keys)
+          && isInOrder(wish, placed, origin, turn)
+          && areLatest(published.missed(placed, origin, keys), hasPassed)) {
         resume(wish, placed, origin, turn);
       }
       return;
@@ -247,6 +256,32 @@ final class PendingWatchers {
       }
     }
     return isInOrder;
+  }
+
+  /// Whether the published changes of some keys are certainly the latest that a watcher can know.
+  ///
+  /// This node may have skipped a later change, in a part of a log that it has never read. That is
+  /// ruled out if a majority of the logs has been read from the published change to the barrier.
+  /// Usually the next answer brings that about. Otherwise the key is rewritten.
+  private boolean areLatest(Stream<Key> keys, Predicate<Feed> hasPassed) {
+    List<Key> inDoubt = keys.filter(key -> !isLatest(key, hasPassed)).toList();
+    unconfirmed.addAll(inDoubt);
+    return inDoubt.isEmpty();
+  }
+
+  private boolean isLatest(Key key, Predicate<Feed> hasPassed) {
+    Map<NodeId, Place> places = published.places(key);
+    return coverage.isInEveryQuorum(
+        key,
+        feed ->
+            places.get(feed.node) instanceof Place place
+                && feed.isReadSince(place)
+                && hasPassed.test(feed));
+  }
+
+  /// The keys that must be rewritten before some watchers can resume.
+  Set<Key> unconfirmed() {
+    return groups.isEmpty() ? Set.of() : unconfirmed;
   }
 
   /// Sends the watchers what they have missed, and makes them running watchers. If they have missed

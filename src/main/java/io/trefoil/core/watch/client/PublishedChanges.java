@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The latest change that took effect for each recently changed key. It serves two purposes: late
 /// reports of a known change are recognized as duplicates, and a watcher that resumes gets from
@@ -165,6 +166,16 @@ final class PublishedChanges {
         && !isSeen(chosen, position)
         && chosen.places().entrySet().stream()
             .anyMatch(each -> origin.shows(each.getKey(), each.getValue(), position));
+  }
+
+  /// Where the published change of a key is in the log of each voter that reported it.
+  Map<NodeId, Place> places(Key key) {
+    return latest.get(key).places();
+  }
+
+  /// The keys for which [#isMissed] holds.
+  Stream<Key> missed(WatchPosition position, Origin origin, WatchedKeys watched) {
+    return watched.in(keys).filter(key -> isMissed(key, position, origin));
   }
 
   /// Whether a later report could still show that the watcher has missed a change. The marks may
