@@ -63,7 +63,7 @@ public enum SizeReports {
     var key = new KeyName(session.database(), namesKey ? words.get(1) : session.lastKey());
     String command = words.isEmpty() ? "" : words.getFirst().upper();
     if (isOfSize && !session.isUnauthenticated()) {
-      REFUSED.report(session, command, key, failure.getMessage());
+      refused(session, command, key, failure.getMessage());
     } else if (failure instanceof ProblemException refusal) {
       session.refused(command, key, refusal);
     }
@@ -82,7 +82,7 @@ public enum SizeReports {
   private static void report(Session session, LargeValue value) {
     int limit = session.settings().limits().valueBytes();
     if (value.bytes() > limit) {
-      REFUSED.report(
+      refused(
           session,
           "",
           value.key(),
@@ -90,7 +90,6 @@ public enum SizeReports {
     } else {
       NEARLY_FULL.report(
           session,
-          "",
           value.key(),
           "The collection has "
               + value.bytes()
@@ -100,13 +99,14 @@ public enum SizeReports {
     }
   }
 
-  private void report(Session session, String command, KeyName key, String cause) {
+  private static void refused(Session session, String command, KeyName key, String cause) {
+    session.refused(
+        command, key, new ProblemException(Problem.of(ProblemKind.VALUE_TOO_LARGE, cause)));
+    REFUSED.report(session, key, "A command was refused. " + cause);
+  }
+
+  private void report(Session session, KeyName key, String what) {
     counter().increment();
-    if (this == REFUSED) {
-      var problem = Problem.of(ProblemKind.VALUE_TOO_LARGE, cause);
-      session.refused(command, key, new ProblemException(problem));
-    }
-    String what = this == REFUSED ? "A command was refused. " + cause : cause;
     lines
         .next()
         .ifPresent(

@@ -78,12 +78,18 @@ public final class TrafficRecorder {
   /// @param prefix empty if it has none
   <T> Uni<T> timed(
       Caller caller, String request, String prefix, ToLongFunction<T> bytes, Uni<T> work) {
+    if (caller.isWarmUp()) {
+      return work;
+    }
     var source = new CallerSource(caller, false);
     return work.invoke(
         result -> {
           var usage =
               new Usage(caller.nameAndHost(), 1, bytes.applyAsLong(result), source.micros());
-          meter.count(usage, List.of(), 1);
+          int weight = weightOf(usage.bytes(), usage.micros());
+          if (weight > 0) {
+            meter.count(usage, List.of(), weight);
+          }
           if (usage.micros() >= SLOW_MICROS) {
             slow(source, request, prefix, "It waited for the answers of the nodes.");
           }
@@ -93,7 +99,7 @@ public final class TrafficRecorder {
   private void count(
       CallerSource source, Request request, int commands, Outcome outcome, long micros) {
     long bytes = bytesOf(request, outcome);
-    int weight = bytes >= LARGE_BYTES || micros >= SLOW_MICROS ? 1 : meter.sample();
+    int weight = weightOf(bytes, micros);
     if (weight > 0) {
       Collection<Key> keys =
           request.operation() instanceof Operation.Transaction transaction
@@ -104,6 +110,11 @@ public final class TrafficRecorder {
           keys.stream().filter(key -> !HiddenKeys.contains(key)).toList(),
           weight);
     }
+  }
+
+  /// How many requests this one stands for; 0 if it is not counted.
+  private int weightOf(long bytes, long micros) {
+    return bytes >= LARGE_BYTES || micros >= SLOW_MICROS ? 1 : meter.sample();
   }
 
   private static long bytesOf(Request request, Outcome outcome) {

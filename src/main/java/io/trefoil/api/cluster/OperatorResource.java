@@ -54,7 +54,7 @@ public class OperatorResource {
   @Path("members{rest: (/.*)?}")
   public Uni<Response> memberCommand(@Context RoutingContext http) {
     MemberCommand request = MemberCommand.parse(RequestTarget.of(http));
-    String wish = request.givenBy(clientOf(http)).wish();
+    String wish = request.givenBy(Callers.of(http).publicName()).wish();
     return log.audit(
         Callers.of(http),
         request.isDryRun() ? "only check: " + wish : wish,
@@ -68,7 +68,7 @@ public class OperatorResource {
     Uni<CommandResult> command =
         request.isDryRun()
             ? node.checkStop(request.name(), request.timeoutMillis())
-            : node.noted(request.givenBy(clientOf(http)), commandOf(request));
+            : node.noted(request.givenBy(Callers.of(http).publicName()), commandOf(request));
     return switch (request.verb()) {
       case DECOMMISSION, RECOMMISSION ->
           requireDone(command, ProblemKind.MEMBER_NEEDED).chain(() -> member(request.name()));
@@ -90,10 +90,6 @@ public class OperatorResource {
     };
   }
 
-  private static String clientOf(RoutingContext http) {
-    return Callers.of(http).publicName();
-  }
-
   /// Changes the number of replicas of each key.
   @POST
   @Path("replication")
@@ -106,7 +102,8 @@ public class OperatorResource {
 
   private Uni<CommandResult> setReplication(int replicas, RoutingContext http) {
     String wish = "keep " + replicas + " replicas of each key";
-    var request = new AdminCommand("replication", Optional.empty(), wish, clientOf(http));
+    var request =
+        new AdminCommand("replication", Optional.empty(), wish, Callers.of(http).publicName());
     return log.audit(
         Callers.of(http),
         wish,
@@ -143,7 +140,8 @@ public class OperatorResource {
 
   private Uni<CommandResult> forceWithout(List<String> names, RoutingContext http) {
     var request =
-        new AdminCommand("council-force", Optional.empty(), "force the council", clientOf(http));
+        new AdminCommand(
+            "council-force", Optional.empty(), "force the council", Callers.of(http).publicName());
     return node.cluster()
         .map(view -> councilMembers(view, names))
         .chain(

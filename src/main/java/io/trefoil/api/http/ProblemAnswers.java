@@ -99,12 +99,14 @@ public class ProblemAnswers {
     HttpServerRequest http = context.request();
     return switch (failure) {
       case ProblemException refusal -> {
-        // The rest of the path may be a key.
-        String request = http.method() + " " + ROUTE.matcher(http.path()).replaceFirst("$1");
-        Callers.find(context)
-            .ifPresent(
-                caller ->
-                    service.traffic().refused(caller, request, context.get(KEY, ""), refusal));
+        if (refusal.isOfLimit()) {
+          // The rest of the path may be a key.
+          String request = http.method() + " " + ROUTE.matcher(http.path()).replaceFirst("$1");
+          Callers.find(context)
+              .ifPresent(
+                  caller ->
+                      service.traffic().refused(caller, request, context.get(KEY, ""), refusal));
+        }
         yield refusal.problem();
       }
       case ReplyException silence -> unanswered(silence, http);

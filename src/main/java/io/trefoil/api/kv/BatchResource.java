@@ -86,7 +86,6 @@ public class BatchResource {
     List<KeyService.Item> items = new ArrayList<>(texts.size());
     for (int i = 0; i < texts.size(); i++) {
       int index = i;
-      Consumer<Problem> refused = problem -> results.set(index, answers.document(problem));
       String key = "";
       try {
         JsonObject json = format.objectOf(texts.get(i));
@@ -94,6 +93,9 @@ public class BatchResource {
         BatchOperation operation = BatchOperation.parse(json, options, limits);
         Consumer<Outcome> executed =
             outcome -> results.set(index, answer(caller, operation, outcome));
+        String named = key;
+        Consumer<Problem> refused =
+            problem -> results.set(index, failure(caller, named, new ProblemException(problem)));
         items.add(new KeyService.Item(operation.request(), executed, refused));
       } catch (ProblemException malformed) {
         results.set(index, failure(caller, key, malformed));

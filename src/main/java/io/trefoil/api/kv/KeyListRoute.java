@@ -9,6 +9,7 @@ import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.KeyCount;
 import io.trefoil.service.KeyCursor;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.Problem;
@@ -67,21 +68,15 @@ public class KeyListRoute {
     http.addEndHandler(_ -> keys.close());
     switch (query.form()) {
       case PAGE -> answer(http, page(keys, !query.keys().level().delimiter().isEmpty()));
-      case COUNT ->
-          answer(
-              http,
-              keys.count()
-                  .chain(
-                      n ->
-                          end(keys)
-                              .map(
-                                  end ->
-                                      new ListDocument("keys")
-                                          .end(
-                                              end.put("count", n.keys())
-                                                  .put("bytes", n.bytes())))));
+      case COUNT -> answer(http, keys.count().chain(count -> counted(keys, count)));
       case LINES -> stream(http, keys);
     }
+  }
+
+  private Uni<Buffer> counted(KeyCursor keys, KeyCount count) {
+    return end(keys)
+        .map(end -> end.put("count", count.keys()).put("bytes", count.bytes()))
+        .map(new ListDocument("keys")::end);
   }
 
   private Uni<Buffer> page(KeyCursor keys, boolean hasFolders) {

@@ -114,7 +114,7 @@ public final class Table {
     return !rows.isEmpty()
         && rows.stream()
             .map(row -> row.get(column))
-            .allMatch(c -> c.matches("-?[0-9.,]*( (%|s|.?i?B))?"))
+            .allMatch(c -> c.matches("-?[0-9,]*(\\.[0-9]+)?( (%|s|.?i?B))?"))
         && rows.stream().map(row -> row.get(column)).anyMatch(c -> !c.isEmpty());
   }
 
