@@ -66,7 +66,8 @@ class Application:
         for sent, took in self.answers:
             slowest[int(sent - began)] = max(slowest[int(sent - began)], round(1000 * took))
         return dict(seconds=seconds, down_seconds=self.unsent / self.options.rate, requests=len(times),
-                    failed=times.count(TIMEOUT), slow_share=sum(took > SLOW for took in times) / len(times),
+                    failed=times.count(TIMEOUT), failed_share=times.count(TIMEOUT) / len(times),
+                    slow_share=sum(took > SLOW for took in times) / len(times),
                     p99_ms=1000 * times[len(times) * 99 // 100],
                     timeline=" ".join(str(slowest.get(second, "nan")) for second in range(int(seconds) + AFTERWARDS)))
 

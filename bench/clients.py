@@ -7,7 +7,7 @@ import time
 from contextlib import ExitStack, contextmanager
 
 from clusters import PORTS, Etcd, Trefoil, java
-from load import Load, alternate, beside, measure, summary, trial
+from load import Load, alternate, beside, measure, summary, trial, warm_up
 from workloads import CLASS_PATH, build_bindings
 
 CELLS = ("read", "write", "mixed", "transfer-adds", "transfer-function")
@@ -34,10 +34,11 @@ def application(cluster, keys, library, endpoints):
 
 
 def clients(options):
-    """The Java client beside jetcd, both warm, and then Lettuce."""
+    """The Java client beside jetcd, both warm, and then beside bare connections and Lettuce."""
     if options.keys < 2:
         raise SystemExit("transfers need at least two keys")
     build_bindings()
+    cells = CELLS[:2] if options.brief else CELLS
     clusters = [] if options.no_etcd else [Etcd("etcd", options.port)]
     clusters += [Trefoil(name, options.port + PORTS * i, build, resp=True) for i, (name, build) in enumerate(options.builds, 1)]
     with ExitStack() as stack:
@@ -48,16 +49,35 @@ def clients(options):
                 cluster.await_stable()
             players.append(stack.enter_context(application(cluster, options.keys, type(cluster).__name__, cluster.endpoints())))
             seconds = options.warm_up / (1 if cluster.java() else 2)  # Otherwise only the client has to compile.
-            for cell in CELLS * WARM_UP_PASSES:
-                players[-1](cell, seconds / len(CELLS) / WARM_UP_PASSES)
-        for cell in CELLS:
+            for cell in cells * WARM_UP_PASSES:
+                players[-1](cell, seconds / len(cells) / WARM_UP_PASSES)
+        for cell in cells:
             # Where one operation takes long, the beginning of a trial would weigh too much.
             seconds = options.seconds * (2 if cell.startswith("transfer") else 1)
             for cluster, figures in zip(clusters, alternate(players, lambda play: play(cell, seconds), options.rounds)):
                 yield cell, cluster.name, figures
         for cluster, own in zip(clusters, players):
             if isinstance(cluster, Trefoil):
-                yield from lettuce(cluster, own, options)
+                yield from bare(cluster, own, options)
+                if not options.brief:
+                    yield from lettuce(cluster, own, options)
+
+
+def bare(cluster, own, options):
+    """The Java client beside the light client, whose writes have no retry protection."""
+    loads = {"read": Load(options.keys, reads=100), "write": Load(options.keys, reads=0)}
+    trial(cluster, Load(options.keys, fill=True))
+    warm_up(cluster, loads.values(), options.warm_up / 6)
+
+    def play(run):
+        before = [cluster.cpu_seconds([n]) for n in cluster.nodes]
+        figures = run()
+        used = [cluster.cpu_seconds([n]) - seconds for n, seconds in zip(cluster.nodes, before)]
+        return figures | {"busiest_share": max(used) / sum(used)}
+
+    for cell, load in loads.items():
+        players = [lambda: trial(cluster, load, options.seconds), lambda: own(cell, options.seconds)]
+        yield f"{cell}, Java client (× bare)", cluster.name, alternate(players, play, options.rounds)[1]
 
 
 def lettuce(cluster, own, options):

@@ -48,6 +48,7 @@ class Cluster:
     def __init__(self, name, port, size=3):
         self.name, self.size, self.nodes = name, size, {}
         self.port, self.peer_port, self.resp_port = port, port + 10, port + 20
+        self.peer_host = self.advertised_host = "127.0.0.1"
 
     def __enter__(self):
         for port in range(self.port, self.port + PORTS):
@@ -142,10 +143,11 @@ class Trefoil(Cluster):
                 "-Xlog:aot=off,cds=off", *java_options, "-jar", self.path]
 
     def command(self, n):
-        seeds = ",".join(f"127.0.0.1:{self.peer_port + seed}" for seed in range(3))
+        seeds = ",".join(f"{self.advertised_host}:{self.peer_port + seed}" for seed in range(3))
         return [*self.launcher(option for option in self.options if option.startswith("-X")), "serve",
                 f"-Dtrefoil.node.name=n{n}", "-Dtrefoil.node.data-dir=data", f"-Dtrefoil.cluster.seeds={seeds}",
-                "-Dtrefoil.peer.host=127.0.0.1", f"-Dtrefoil.peer.port={self.peer_port + n}",
+                f"-Dtrefoil.peer.host={self.peer_host}", f"-Dtrefoil.peer.port={self.peer_port + n}",
+                f"-Dtrefoil.peer.advertise={self.advertised_host}",
                 "-Dquarkus.http.host=127.0.0.1", f"-Dquarkus.http.port={self.port + n}",
                 *([f"-Dtrefoil.resp.port={self.resp_port + n}"] if self.resp else []),
                 *(option for option in self.options if not option.startswith("-X"))]
@@ -179,12 +181,12 @@ class Trefoil(Cluster):
                        stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - began
 
-    def load(self, numbers, value_bytes, prefix="key"):
+    def load(self, numbers, value_bytes, prefix="key", options=("--repeat-unknown",)):
         """Gives the keys with these numbers random values, and returns the seconds that 'trefoil load' took."""
         with tempfile.NamedTemporaryFile("w", dir=self.folder, suffix=".tsv") as file:
             file.writelines(f"{prefix}:{number:012}\t{secrets.token_urlsafe(value_bytes)[:value_bytes]}\n" for number in numbers)
             file.flush()
-            return self.run("load", "--repeat-unknown", file.name)
+            return self.run("load", *options, file.name)
 
 
 class Etcd(Cluster):
@@ -192,9 +194,9 @@ class Etcd(Cluster):
 
     def command(self, n):
         client = f"http://127.0.0.1:{self.port + n}"
-        peers = [f"http://127.0.0.1:{self.peer_port + i}" for i in range(self.size)]
+        peers = [f"http://{self.advertised_host}:{self.peer_port + i}" for i in range(self.size)]
         return [program("etcd"), "--name", f"n{n}", "--listen-client-urls", client, "--advertise-client-urls", client,
-                "--listen-peer-urls", peers[n], "--initial-advertise-peer-urls", peers[n],
+                "--listen-peer-urls", f"http://{self.peer_host}:{self.peer_port + n}", "--initial-advertise-peer-urls", peers[n],
                 "--initial-cluster", ",".join(f"n{i}={peer}" for i, peer in enumerate(peers))]
 
     def is_ready(self, n):

@@ -31,13 +31,13 @@ def features(options):
             token = secure(secured)
             others = {"a TTL": (plain, writes._replace(prefix="session", header="Trefoil-TTL: 30m")),
                       "tokens and peer encryption": (secured, writes._replace(header=f"Authorization: Bearer {token}"))}
-            for cluster in secured, plain, watched:
-                cluster.start()
+            others, watchers = ({}, list(WATCHERS.items())[:2]) if options.brief else (others, WATCHERS.items())
             for cluster, load in (watched, writes), *others.values(), (plain, writes):
+                cluster.start()
                 with watching(watched, WATCHERS["1 quiet watcher"] if cluster is watched else []):
                     trial(cluster, load._replace(fill=True, clients=16))
                     warm_up(cluster, [load], options.warm_up / (4 if load.prefix == "session" else 1))
-            for row, queries in WATCHERS.items():
+            for row, queries in watchers:
                 players = {"plain": (plain, writes), row: (watched, writes)} | others
                 with watching(watched, queries):
                     trial(watched, writes, 5)
@@ -45,8 +45,9 @@ def features(options):
                 for label, figures in list(zip(players, results))[0 if others else 1:]:
                     yield "writes, plain" if label == "plain" else f"writes, {label} (× plain)", name, figures
                 others = {}
-            yield "from a write to its event", name, event_delays(watched)
-            yield "from a new watch to its begin", name, begin_delays(watched)
+            if not options.brief:
+                yield "from a write to its event", name, event_delays(watched)
+                yield "from a new watch to its begin", name, begin_delays(watched)
     if not options.no_etcd:
         with Etcd("etcd", options.port) as cluster:
             cluster.start()

@@ -11,12 +11,12 @@ import random
 import subprocess
 import sys
 import time
+from functools import cache
 from statistics import geometric_mean, median, stdev
 from typing import NamedTuple
 
 from clusters import TOP, program
 
-CLIENT = TOP / "target/bench-load"
 BEGAN = time.monotonic()  # The sequence numbers of sessions come from the time since then.
 
 
@@ -45,11 +45,14 @@ class Load(NamedTuple):
     send_buffer: int = 0  # bytes, of each socket; by default the kernel decides
 
 
-def compile_client():
-    CLIENT.parent.mkdir(exist_ok=True)
-    new = CLIENT.with_suffix(f".{os.getpid()}")  # Another run may be using the client.
-    subprocess.run([program("cc"), "-O2", "-Wall", "-o", new, TOP / "bench/load.c", "-lm"], check=True)
-    new.replace(CLIENT)
+@cache
+def compiled(name):
+    """The path of one of the benchmark's C programs, which is compiled first."""
+    path = TOP / f"target/bench-{name}"
+    path.parent.mkdir(exist_ok=True)
+    new = path.with_suffix(f".{os.getpid()}")  # Another run may be using the program.
+    subprocess.run([program("cc"), "-O2", "-Wall", "-o", new, TOP / f"bench/{name}.c", "-lm"], check=True)
+    return new.replace(path)
 
 
 def measure(cluster, client):
@@ -79,7 +82,7 @@ def send(cluster, load, seconds=math.inf, during=None):
                                       port=cluster.resp_port if protocol == "resp" else cluster.port,
                                       microseconds=int(1e6 * (time.monotonic() - BEGAN)))
     words = [f"{name}={int(value) if isinstance(value, bool) else value}" for name, value in arguments.items()]
-    with subprocess.Popen([CLIENT, *words], stdout=subprocess.PIPE) as client:
+    with subprocess.Popen([compiled("load"), *words], stdout=subprocess.PIPE) as client:
         try:
             if during:
                 during()

@@ -6,6 +6,7 @@ import json
 import os
 import shutil
 import socket
+import subprocess
 import threading
 import time
 from collections import Counter
@@ -15,8 +16,9 @@ from pathlib import Path
 from clusters import Trefoil
 from load import Load, beside, send, trial, warm_up
 
-# In the order in which they run: 'restarted' would undo the warm-up, and 'large' leaves the store work to do.
-CASES = ["restarted", "mixed", "one-entrance", "one-slow", "lifted", "batches", "pipelines", "large"]
+# In the order in which they run: the first two would undo the warm-up, and 'large' leaves the store work to do.
+CASES = ["import", "restarted", "mixed", "one-entrance", "one-slow", "lifted", "batches", "pipelines", "large"]
+RECORDS, RECORD_BYTES = 8000, 900  # of the import
 TIMEOUT = 15  # seconds, of all clients
 LIVENESS_TIMEOUT = 5  # seconds, as in the Helm chart
 SEND_BUFFER = 128 << 10  # Otherwise 1,000 unread uploads fill the kernel's memory for sockets, which the nodes share.
@@ -52,14 +54,32 @@ def rows(cluster, quotas, options):
     cluster.start()
     cluster.await_stable()
     trial(cluster, Load(options.keys, clients=32, fill=True))
+    if "import" in options.cases:
+        cores = min(options.quotas)
+        yield f"import, {cores:g} cores", cold_import(cluster, quotas, cores)
     if "restarted" in options.cases:
         yield from rows_of("restarted", cluster, quotas, options)
-    if cases := [case for case in CASES if case in options.cases and case != "restarted"]:
+    if cases := [case for case in CASES[2:] if case in options.cases]:
         others = [load_of(case, options)._replace(clients=8) for case in cases if case in ("batches", "pipelines")]
         warm_up(cluster, [Load(options.keys), *others, Load(options.keys)], options.warm_up)
         cluster.await_stable()
     for case in cases:
         yield from rows_of(case, cluster, quotas, options)
+
+
+def cold_import(cluster, quotas, cores):
+    """'trefoil load' with its defaults, directly after a crash of all nodes. 'failed' is 1 if it gives up."""
+    cluster.stop()
+    cluster.start()
+    for n, node in cluster.nodes.items():
+        quotas.limit(n, node.pid, cores)
+    with probes(cluster, cluster.size) as probed:
+        try:
+            figures = {"seconds": cluster.load(range(RECORDS), RECORD_BYTES, "import", options=()), "failed": 0}
+        except subprocess.CalledProcessError:
+            figures = {"failed": 1}
+        quotas.lift()
+    return figures | probed
 
 
 def rows_of(case, cluster, quotas, options):

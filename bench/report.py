@@ -16,12 +16,13 @@ OTHERS = ("etcd", "Valkey")
 
 # How run.py prints a result. Each line has those of its figures that were measured.
 LINES = (
-    {"seconds": "{:.1f} s", "median_ms": "{:.1f} ms", "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
+    {"seconds": "{:.1f} s", "median_ms": "{:.1f} ms", "mean_ms": "{:.1f} ms",
+     "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
      "whole_rate": "{:,.1f} whole batches/s"},
-    {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow"},
+    {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow", "slowest_ms": "slowest request {:,.0f} ms"},
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
     {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",
-     "quota_share": "{:.0%} of the quota", "client_cpu_us": "client CPU {:,.0f} µs"},
+     "quota_share": "{:.0%} of the quota", "client_cpu_us": "client CPU {:,.0f} µs", "busiest_share": "{:.0%} at the busiest node"},
     {"p99_ms": "p99 {:,.1f} ms", "peak_mib": "{:,.0f} MiB", "disk_mib": "{:,} MiB on disk"},
     {"bystander_failed": "bystander failed {}", "bystander_writes": "wrote {}", "bystander_ms": "slowest {:,.0f} ms"},
     {"liveness_failed": "liveness failed {}", "liveness_ms": "slowest {:,.0f} ms"},
@@ -54,8 +55,10 @@ def overview(title, rows):
     def cell(figures):
         if title == "retries":
             return "".join(phrases({name: value for name, value in figures.items() if name.startswith("cpu_us")}))
-        if title in ("features", "growth"):
+        if title in ("features", "growth", "pipelines") or title == "clients" and "busiest_share" in figures:
             return "".join(phrases({name: value for name, value in figures.items() if name.startswith(("rate", "median"))}))
+        if "slowest_ms" in figures:
+            return "{seconds:.0f} s; slowest request {slowest_ms:,.0f} ms".format(**figures)
         if "slow_share" in figures:
             return "{seconds:.0f} s; {failed:,} failed, {slow_share:.1%} slow".format(**figures)
         return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
@@ -95,7 +98,7 @@ def charts(title, rows):
             for (label, row), axes in zip(rows.items(), panels):
                 draw_timeline(label, row, axes)
         yield f"![The slowest request of each second during restarts; the table has the figures](benchmarks-{title}.svg)"
-    elif compared := {label: row for label, row in rows.items() if "rate" in row.get("etcd", {})}:
+    elif title != "distance" and (compared := {label: row for label, row in rows.items() if "rate" in row.get("etcd", {})}):
         with chart(title, height=1.2 + 0.35 * len(compared)) as axes:
             draw_ratios(compared, axes)
         yield f"![Throughput as a multiple of etcd's; the table has the figures](benchmarks-{title}.svg)"

@@ -1,6 +1,7 @@
-"""The part 'redis'."""
+"""The parts 'redis' and 'pipelines'."""
 
 import csv
+import math
 import socket
 import subprocess
 import time
@@ -43,10 +44,33 @@ def redis(options):
                 yield f"{command} (× {cell} over HTTP)", cluster.name, port
 
 
+def pipelines(options):
+    """64 commands at one node: as one MGET or MSET, pipelined on one connection, and on 64 connections."""
+    one = Load(options.keys, clients=1, protocol="resp", nodes=1)
+    forms = {"as one": one._replace(batch=64), "pipelined (× as one)": one._replace(pipeline=64),
+             "64 connections (× as one)": one._replace(clients=64)}
+    for name, build in options.builds:
+        with Trefoil(name, options.port, build, resp=True) as cluster:
+            def play(load, seconds=options.seconds):
+                return measure(cluster, lambda: redis_benchmark(cluster, command, load, seconds))
+
+            cluster.start_with(options.keys)
+            for command in "SET", "GET":
+                for load in forms.values():
+                    play(load._replace(clients=max(4, load.clients)), math.ceil(options.warm_up / 6))
+                for form, figures in zip(forms, alternate(list(forms.values()), play, options.rounds)):
+                    yield f"{command}, {form}", name, figures
+
+
 def redis_benchmark(cluster, command, load, seconds):
-    """Runs Valkey's version of redis-benchmark at node 0. It ends at the first error: that trial has a rate of 0."""
-    words = [program("valkey-benchmark"), "--csv", "-p", cluster.resp_port, "-t", command, "--duration", seconds,
-             "-c", load.clients, "-r", load.keys, "-d", load.value_bytes, "-P", load.pipeline]
+    """Runs Valkey's version of redis-benchmark at node 0. It ends at the first error: that trial has a rate of 0.
+
+    A load with a batch sends MGET or MSET, and each key counts as an operation.
+    """
+    arguments = ["key:__rand_int__", *(["v" * load.value_bytes] if command == "SET" else [])]
+    words = [program("valkey-benchmark"), "--csv", "-p", cluster.resp_port, "--duration", seconds,
+             "-c", load.clients, "-r", load.keys, "-d", load.value_bytes, "-P", load.pipeline,
+             *(["-t", command] if load.batch == 1 else [f"M{command}", *arguments * load.batch])]
     result = subprocess.run(list(map(str, words)), capture_output=True, text=True, timeout=seconds + 120)
     if "Error from server" in result.stderr:
         print(f"{cluster.name}: {result.stderr.strip()}")
@@ -54,7 +78,7 @@ def redis_benchmark(cluster, command, load, seconds):
     if result.returncode:
         raise SystemExit(f"valkey-benchmark (9.1 or newer is needed) failed: {(result.stderr or result.stdout)[:300]}")
     row, = csv.DictReader(result.stdout.splitlines())
-    rate = float(row["rps"])
+    rate = load.batch * float(row["rps"])
     return dict(operations=rate * seconds, rate=rate, p99_ms=float(row["p99_latency_ms"]), failed=0)
 
 

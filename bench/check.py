@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Measures the main targets on one build in about half an hour, and names those that are missed. Needs root, and a machine
+that does nothing else. The exit code is 1 if a target is missed. See docs/reference/benchmarks.md."""
+
+import argparse
+import json
+import math
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import NamedTuple
+
+from clusters import TOP
+
+
+class Target(NamedTuple):
+    """A figure in a row of a part, and its bounds."""
+
+    row: str
+    figure: str
+    least: float = -math.inf
+    most: float = math.inf
+
+
+def restart(row, seconds):
+    return [Target(row, "failed", most=0), Target(row, "slow_share", most=0.01), Target(row, "down_seconds", most=0),
+            Target(row, "seconds", most=seconds)]
+
+
+IMPORT = "import, 0.1 cores"
+
+# The arguments of run.py, and the targets of that run.
+TARGETS = {
+    "clients --brief --rounds 15 --warm-up 90": [
+        Target("read, Java client (× bare)", "rate_ratio", least=0.65),
+        Target("read, Java client (× bare)", "busiest_share", most=0.4),
+        Target("write, Java client (× bare)", "rate_ratio", least=0.8)],
+    "retries --keys 3000": [
+        Target(f"{keys}, protected (× plain)", "cpu_us_ratio", most=1.25) for keys in ("1 key", "3,000 keys")],
+    "features --brief": [
+        Target(f"writes, {watchers} (× plain)", "rate_ratio", least=0.85)
+        for watchers in ("1 quiet watcher", "1,000 quiet watchers")],
+    "pipelines": [
+        Target(f"{command}, pipelined (× as one)", "rate_ratio", least=0.7) for command in ("SET", "GET")],
+    "availability": [
+        *restart("one node crashes", 90), *restart("rolling restart", 210),
+        Target("all nodes crash", "failed_share", most=0.01), Target("all nodes crash", "down_seconds", most=60)],
+    "overload --cases import --quotas 0.1": [
+        Target(IMPORT, figure, most=0) for figure in ("failed", "bystander_failed", "liveness_failed")],
+}
+
+
+def judge(target, figures):
+    """Whether a target is missed, and its line. A ratio misses only by more than two standard errors."""
+    value = figures.get(target.figure)
+    bound = f"at least {target.least:g}" if target.most == math.inf else f"at most {target.most:g}"
+    if value is None:
+        return True, f"MISSED  {target.row}: {target.figure} was not measured"
+    error = figures.get(target.figure.replace("_ratio", "_error"), 0) if target.figure.endswith("_ratio") else 0
+    shortfall = max(target.least - value, value - target.most)
+    verdict = "met" if shortfall <= 0 else "unclear" if shortfall <= 2 * error else "MISSED"
+    return verdict == "MISSED", f"{verdict:7} {target.row}: {target.figure} {value:g}{f' ± {error:.2f}' if error else ''}, {bound}"
+
+
+def measure(arguments, build):
+    """The figures of each row. There are none if the part has failed or was skipped."""
+    part, *options = arguments.split()
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder, "results.json")
+        with subprocess.Popen([TOP / "bench/run.py", part, f"build={build}", "--no-etcd", "--json", path, *options]) as run:
+            try:
+                run.wait()
+            finally:
+                run.terminate()
+        rows = json.loads(path.read_text())[part]["rows"] if path.exists() else {}
+    return {row: stores["build"] for row, stores in rows.items()}
+
+
+def main():
+    parts = {arguments.split()[0]: arguments for arguments in TARGETS}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", nargs="?", default=".", help="a built checkout, a quarkus-run.jar or a native executable")
+    parser.add_argument("--parts", nargs="+", choices=parts, default=parts, help="only these, for example to repeat a miss")
+    options = parser.parse_args()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
+    began, verdicts = time.monotonic(), []
+    for part in options.parts:
+        print(f"{part}, after {(time.monotonic() - began) / 60:.0f} minutes", flush=True)
+        rows = measure(parts[part], options.build)
+        verdicts += [judge(target, rows.get(target.row, {})) for target in TARGETS[parts[part]]]
+    missed = sum(is_missed for is_missed, _ in verdicts)
+    print("", *(line for _, line in sorted(verdicts, key=lambda verdict: verdict[0])), sep="\n")
+    print(f"{missed} of {len(verdicts)} targets are missed. That took {(time.monotonic() - began) / 60:.0f} minutes.")
+    sys.exit(missed > 0)
+
+
+if __name__ == "__main__":
+    main()
