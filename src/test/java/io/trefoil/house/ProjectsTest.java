@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The libraries and the example do not inherit from the top pom. They agree with it and with the
@@ -24,8 +25,14 @@ class ProjectsTest {
             read(EXAMPLE + "src/main/java/org/acme/shop/Shop.java")
                 + read(EXAMPLE + "src/main/java/org/acme/shop/Shipping.java")
                 + read(EXAMPLE + "src/test/java/org/acme/shop/ShopTest.java"));
-    String shown = find("README.md", "(?s)```java\n(.*?)```");
-    for (String passage : shown.split("\n\n")) {
+    List<String> passages =
+        Pattern.compile("(?s)```java\n(.*?)```")
+            .matcher(read("README.md"))
+            .results()
+            .flatMap(block -> Stream.of(block.group(1).split("\n\n")))
+            .toList();
+    assertNotEquals(List.of(), passages);
+    for (String passage : passages) {
       assertNotEquals(-1, Collections.indexOfSubList(example, code(passage)), passage);
     }
   }

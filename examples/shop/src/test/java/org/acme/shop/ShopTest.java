@@ -15,11 +15,13 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.quarkus.DevCluster;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,9 @@ class ShopTest {
 
   @Inject Trefoil store;
   @Inject DevCluster cluster;
+
+  @ConfigProperty(name = "quarkus.trefoil.endpoints")
+  List<String> nodes;
 
   @AfterEach
   void bringAllNodesBack() {
@@ -67,6 +72,13 @@ class ShopTest {
     get("/products/tea").then().body("stock", is(0));
     await().atMost(LIMIT).until(() -> store.count("orders/") == 0);
     get("/shipments").then().body("size()", is(30));
+  }
+
+  @Test
+  void aValueOutlivesTheNodeThatTookIt() {
+    given().body("hello").put(nodes.get(0) + "/v1/kv/greeting").then().statusCode(204);
+    cluster.kill(1);
+    get(nodes.get(1) + "/v1/kv/greeting").then().body(is("hello"));
   }
 
   private static RequestSpecification json(Object body) {
