@@ -14,6 +14,7 @@ import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -281,7 +282,7 @@ final class PendingWatchers {
 
   /// The keys that must be rewritten before some watchers can resume.
   Set<Key> unconfirmed() {
-    return groups.isEmpty() ? Set.of() : unconfirmed;
+    return groups.isEmpty() ? Collections.emptySet() : unconfirmed;
   }
 
   /// Sends the watchers what they have missed, and makes them running watchers. If they have missed
