@@ -69,7 +69,7 @@ class Clients:
             if not getattr(self.own, "connection", None) or random.random() < 0.01:
                 self.own.connection = self.connect()
             try:
-                self.own.connection.request(method, f"/v1/kv{key}" if key.startswith(":") else f"/v1/kv/{key}", body, headers)
+                self.own.connection.request(method, f"/v1/kv{key}" if key.startswith((":", "?")) else f"/v1/kv/{key}", body, headers)
                 answer = self.own.connection.getresponse()
                 text = answer.read().decode()
                 if answer.status < 500 and answer.status != 429:
@@ -159,20 +159,35 @@ class Clients:
         self.counts["events"] += 1
         if event == "begin" and not data["resumed"]:
             self.counts["watches resynced"] += 1
-            self.seen = dict(self.stored)  # as a listing would show them
+            self.seen = self.listed()
         elif event == "put":
             key, number = data["key"], int(data["value"])
             self.seen[key] = max(number, self.seen.get(key, 0))
+
+    def listed(self):
+        """The watched keys as they are now. 'stored' may still lack a write that took effect before the watch began."""
+        numbers, after = {}, ""
+        while after is not None:
+            status, text = self.ask("GET", "?prefix=kept/&values=true" + (after and f"&after={after}"))
+            if status != 200:
+                raise ValueError(f"a listing gets {status}: {text}")
+            page = json.loads(text)
+            numbers |= {entry["key"]: int(entry["value"]) for entry in page["keys"]}
+            after = page["next"]
+        return numbers
+
+    def missed(self):
+        return [key for key, number in self.stored.items() if self.seen.get(key) != number]
 
     def check_all(self):
         end = time.monotonic() + TIMEOUT
 
         def is_done():
-            return self.seen == self.stored or time.monotonic() > end
+            return not self.missed() or time.monotonic() > end
 
         while not is_done():
             self.watch(0, is_done)
-        self.expect(self.seen == self.stored, "the watch has missed the last state of some keys")
+        self.expect(not self.missed(), f"the watch has missed the last state of {self.missed()[:10]}")
         for key in self.stored:
             self.check(key)
 

@@ -80,7 +80,7 @@ def events(cluster):
 
     for event, run in {"a backup": backup, "a rolling restart": rolling_restart, "a node is killed for 10 s": kill,
                        "a fourth node joins": join}.items():
-        for key in "counter", "hash":  # The clients count from 0.
+        for key in "counter", "hash", "kept/":  # The clients count from 0.
             cluster.run("delete", "--prefix", key)
         with Clients(cluster) as clients:
             time.sleep(1)
