@@ -177,7 +177,7 @@ class Clients:
         return numbers
 
     def missed(self):
-        return [key for key, number in self.stored.items() if self.seen.get(key) != number]
+        return [key for key in self.stored | self.seen if self.seen.get(key) != self.stored.get(key)]
 
     def check_all(self):
         end = time.monotonic() + TIMEOUT
