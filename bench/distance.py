@@ -102,7 +102,7 @@ def network():
             fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH", b"wire", IFF_TUN_NO_PI))
             for words in "link set lo up", f"addr add {HERE}/24 dev wire", "link set wire up txqueuelen 20000":
                 subprocess.run([program("ip"), *words.split()], check=True)
-            # With the priority of the nodes, it would add their CPU time to the delay.
+            # It has a high priority, so that busy nodes do not make the delay longer.
             with subprocess.Popen(["nice", "-n", "-15", wire, str(device)], pass_fds=[device], stdin=subprocess.PIPE,
                                   text=True) as process:
                 yield lambda millis: print(500 * millis, file=process.stdin, flush=True)
