@@ -156,13 +156,7 @@ public final class Batcher {
     batch.sendings++;
     batch.isDelayed = false;
     batch.sentNanos = turn.nanos();
-    batch.repeatNanos =
-        turn.nanos()
-            + choice.timeoutNanos(
-                trips.voters(batch.topic.partition()),
-                batch.proposers,
-                batch.topic.deadline().leftNanos(batch.made))
-            + transferNanos(batch);
+    batch.repeatNanos = turn.nanos() + timeoutNanos(batch) + transferNanos(batch);
     wake(batch, turn);
     trace(batch, number -> new Event.VoterAsked(number, 0, proposer, Event.Question.SUBMIT), turn);
     Submit submit = batch.message(clock.wallMillis(turn.now()), turn.now());
@@ -187,6 +181,13 @@ public final class Batcher {
             && !trips.isTooLate(change.deadline(), now);
     change.mayBeApplied |= isWanted;
     return isWanted;
+  }
+
+  private long timeoutNanos(KeyBatch batch) {
+    return choice.timeoutNanos(
+        trips.voters(batch.topic.partition()),
+        batch.proposers,
+        batch.topic.deadline().leftNanos(batch.made));
   }
 
   private static long transferNanos(KeyBatch batch) {
@@ -282,7 +283,7 @@ public final class Batcher {
         batch.operations.forEach(OpenOperation::setAside);
         batch.waiting.forEach(OpenOperation::setAside);
       }
-      long waitNanos = choice.timeoutNanos(from) + delayed.waitMillis() * 1_000_000L;
+      long waitNanos = timeoutNanos(batch) + delayed.waitMillis() * 1_000_000L;
       batch.repeatNanos = Math.max(batch.repeatNanos, batch.sentNanos + waitNanos);
     }
   }
