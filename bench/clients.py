@@ -38,7 +38,7 @@ def clients(options):
     if options.keys < 2:
         raise SystemExit("transfers need at least two keys")
     build_bindings()
-    cells = CELLS[:2] if options.brief else CELLS
+    cells = ("read", "write") if options.brief else CELLS
     clusters = [] if options.no_etcd else [Etcd("etcd", options.port)]
     clusters += [Trefoil(name, options.port + PORTS * i, build, resp=True) for i, (name, build) in enumerate(options.builds, 1)]
     with ExitStack() as stack:

@@ -16,9 +16,9 @@ from clusters import PORTS, Etcd, Trefoil
 from load import Load, alternate, trial, warm_up
 
 # What each node's watchers watch. A node follows keys for a minute after their watchers have left, so the widest come last.
-WATCHERS = {"1 quiet watcher": ["prefix=settings/"],
-            "1,000 quiet watchers": [f"prefix=settings/{n}/" if n % 2 else f"key=lock:{n}" for n in range(1000)],
-            "1 watcher of all keys": ["prefix="]}
+QUIET_WATCHERS = {"1 quiet watcher": ["prefix=settings/"],
+                  "1,000 quiet watchers": [f"prefix=settings/{n}/" if n % 2 else f"key=lock:{n}" for n in range(1000)]}
+WATCHERS = QUIET_WATCHERS | {"1 watcher of all keys": ["prefix="]}
 SAMPLES = 300
 
 
@@ -31,13 +31,13 @@ def features(options):
             token = secure(secured)
             others = {"a TTL": (plain, writes._replace(prefix="session", header="Trefoil-TTL: 30m")),
                       "tokens and peer encryption": (secured, writes._replace(header=f"Authorization: Bearer {token}"))}
-            others, watchers = ({}, list(WATCHERS.items())[:2]) if options.brief else (others, WATCHERS.items())
+            others, watchers = ({}, QUIET_WATCHERS) if options.brief else (others, WATCHERS)
             for cluster, load in (watched, writes), *others.values(), (plain, writes):
                 cluster.start()
                 with watching(watched, WATCHERS["1 quiet watcher"] if cluster is watched else []):
                     trial(cluster, load._replace(fill=True, clients=16))
                     warm_up(cluster, [load], options.warm_up / (4 if load.prefix == "session" else 1))
-            for row, queries in watchers:
+            for row, queries in watchers.items():
                 players = {"plain": (plain, writes), row: (watched, writes)} | others
                 with watching(watched, queries):
                     trial(watched, writes, 5)

@@ -16,8 +16,9 @@ from pathlib import Path
 from clusters import Trefoil
 from load import Load, beside, send, trial, warm_up
 
-# In the order in which they run: the first two would undo the warm-up, and 'large' leaves the store work to do.
-CASES = ["import", "restarted", "mixed", "one-entrance", "one-slow", "lifted", "batches", "pipelines", "large"]
+# In the order in which they run: a restart would undo the warm-up, and 'large' leaves the store work to do.
+WARM_CASES = ["mixed", "one-entrance", "one-slow", "lifted", "batches", "pipelines", "large"]
+CASES = ["import", "restarted", *WARM_CASES]
 RECORDS, RECORD_BYTES = 8000, 900  # of the import
 TIMEOUT = 15  # seconds, of all clients
 LIVENESS_TIMEOUT = 5  # seconds, as in the Helm chart
@@ -59,7 +60,7 @@ def rows(cluster, quotas, options):
         yield f"import, {cores:g} cores", cold_import(cluster, quotas, cores)
     if "restarted" in options.cases:
         yield from rows_of("restarted", cluster, quotas, options)
-    if cases := [case for case in CASES[2:] if case in options.cases]:
+    if cases := [case for case in WARM_CASES if case in options.cases]:
         others = [load_of(case, options)._replace(clients=8) for case in cases if case in ("batches", "pipelines")]
         warm_up(cluster, [Load(options.keys), *others, Load(options.keys)], options.warm_up)
         cluster.await_stable()
