@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.simulation.workload.SickNodeProbe;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.WorldSettings;
