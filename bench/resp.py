@@ -107,7 +107,9 @@ def memory(cluster):
     """The resident MiB of node 0. Java first collects its garbage, and also tells its live heap."""
     heap = {}
     if java := cluster.java():
-        histogram = subprocess.check_output([java.with_name("jcmd"), str(cluster.nodes[0].pid), "GC.class_histogram"])
-        heap = {"heap_mib": int(histogram.split()[-1]) / 2**20}
+        histogram = subprocess.check_output([java.with_name("jcmd"), str(cluster.nodes[0].pid), "GC.class_histogram"], text=True)
+        # Most full collections leave some gaps, which the histogram counts as filler objects.
+        gaps = sum(int(line.split()[2]) for line in histogram.splitlines() if "jdk.internal.vm.Filler" in line)
+        heap = {"heap_mib": (int(histogram.split()[-1]) - gaps) / 2**20}
     time.sleep(1)  # Free memory is given back in the background.
     return {"resident_mib": cluster.mib(0, "VmRSS")} | heap
