@@ -9,6 +9,7 @@ import json
 import random
 import secrets
 import signal
+import socket
 import subprocess
 import sys
 import time
@@ -47,7 +48,8 @@ class SoakClients(Clients):
         self.expect(sum(balances) == 0, f"the balances {balances} do not add up to 0")
 
     def pubsub(self, _):
-        """Subscribes at the node that is never killed. A message that PUBLISH has counted must arrive there."""
+        """Subscribes at the node that is never killed. A message that PUBLISH has counted must arrive there, unless
+        the node closes the connection, as it does after a gap."""
         channel = b"news%d" % next(self.numbers)
         with self.connect_redis(0) as subscriber, subscriber.makefile("rb") as pushed:
             subscriber.sendall(b"SUBSCRIBE %s\r\n" % channel)
@@ -60,7 +62,10 @@ class SoakClients(Clients):
             except OSError:
                 return
             self.counts["messages" if is_counted else "messages not delivered"] += 1
-            self.expect(not is_counted or b"hello\r\n" in pushed, f"the message on {channel} is lost")
+            try:
+                self.counts["subscribers cut off"] += is_counted and b"hello\r\n" not in pushed
+            except socket.timeout:
+                self.faults.append(f"the message on {channel} is lost")
 
     def pipeline(self, _):
         """Writes and reads 20 new keys. Commands may fail during a kill, but a read must see the write before it."""
@@ -107,6 +112,7 @@ class SoakClients(Clients):
     def check_all(self):
         super().check_all()
         self.expect(self.counts["messages"], "no message was delivered")
+        self.expect(self.counts["subscribers cut off"] <= self.counts["messages"] / 1000, "many subscribers were cut off")
         self.expect(self.counts["visitors told"], "no short-lived watch was told its write")
         tokens = list(map(int, (self.cluster.folder / "tokens").read_text().split()))
         self.expect(tokens == sorted(set(tokens)), "fencing tokens do not rise")
