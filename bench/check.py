@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Measures the main targets on one build in about half an hour, and names those that are missed. Needs root, and a machine
-that does nothing else. The exit code is 1 if a target is missed. See docs/reference/benchmarks.md."""
+"""Measures one build for about half an hour, and names the performance targets that it misses; the exit code is then 1.
+Needs root, to set CPU quotas, and a machine that does nothing else. docs/reference/benchmarks.md lists the parts and their targets."""
 
 import argparse
 import json
@@ -81,8 +81,8 @@ def measure(arguments, build):
 
 def main():
     parts = {arguments.split()[0]: arguments for arguments in TARGETS}
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("build", nargs="?", default=".", help="a built checkout, a quarkus-run.jar or a native executable")
+    parser = argparse.ArgumentParser(description=__doc__, usage="%(prog)s [build] [--parts PART ...]")
+    parser.add_argument("build", nargs="?", default=".", help="a built checkout, a quarkus-run.jar or a native executable; default: .")
     parser.add_argument("--parts", nargs="+", choices=parts, default=parts, help="only these, for example to repeat a miss")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
