@@ -25,6 +25,7 @@ class Clients:
         self.added = self.incremented = self.unsure = 0
         self.expiring, self.position = [], None
         self.numbers, self.is_over, self.own = itertools.count(1), threading.Event(), threading.local()
+        self.step_ended = [time.monotonic()] * len(self.JOBS)  # for each client
         self.threads = [threading.Thread(target=self.repeat, args=(getattr(self, job), n), daemon=True)
                         for n, job in enumerate(self.JOBS)]
 
@@ -45,6 +46,7 @@ class Clients:
             try:
                 job(n)
                 self.counts[job.__name__] += 1
+                self.step_ended[n] = time.monotonic()
             except Exception as error:  # A client that ended in silence would find no fault.
                 self.faults.append(f"{job.__name__}: {error!r}")
                 return

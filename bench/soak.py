@@ -23,6 +23,7 @@ from resp import memory
 # Notes the fencing token. Only one process can have the file's lock, which ends with it.
 HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_FENCING_TOKEN >&9; sleep 10'
 ACCOUNTS = [f"accounts/{n}" for n in range(10)]
+LONGEST_STEP = 180  # seconds; a client may wait 120 s for the lock
 
 
 class SoakClients(Clients):
@@ -91,12 +92,16 @@ class SoakClients(Clients):
         try:
             watch.request("GET", "/v1/watch?" + random.choice([f"key=visitors/{name}/a", f"prefix=visitors/{name}/"]))
             events = watch.getresponse()
+            if events.status != 200 or b"event:begin\n" not in events:
+                return
             for number, key in enumerate([f"{name}/a", str(random.randrange(100))], 1):
                 link.request("PUT", f"/v1/kv/visitors/{key}", name,
                              {"Idempotency-Key": f"trefoil-session:{name}:{number}", "Trefoil-TTL": "30s"})
-                link.getresponse().read()
+                answer = link.getresponse()
+                answer.read()
+                if answer.status != 204:  # The event may never come, and the node keeps the stream open.
+                    return
             self.counts["visitors told"] += b"event:put\n" in events
-            events.close()
         except (OSError, http.client.HTTPException):
             pass
         finally:
@@ -108,6 +113,13 @@ class SoakClients(Clients):
         ended = subprocess.run([*self.cluster.launcher(), "lock", "soak", "-e", endpoints, "--wait", "120", "--",
                                 "sh", "-c", HOLD, self.cluster.folder], capture_output=True, text=True)
         self.expect(ended.returncode == 0, f"lock ends with {ended.returncode}: {ended.stderr}")
+
+    def check_progress(self):
+        """Ends the soak if a client hangs or has ended, because the rest of the run would not test what it claims."""
+        stuck = [job for job, ended in zip(self.JOBS, self.step_ended)
+                 if job != "watch" and time.monotonic() - ended > LONGEST_STEP]  # One watch can last for the whole run.
+        if stuck:
+            raise SystemExit("\n".join([f"FAILED: these clients make no progress: {', '.join(stuck)}", *self.faults[:20]]))
 
     def check_all(self):
         super().check_all()
@@ -147,7 +159,9 @@ def main():
             for victim in itertools.cycle((1, 2)):
                 time.sleep(max(0, min(options.kill_every * 60, began + options.minutes * 60 - time.monotonic())))
                 minutes = (time.monotonic() - began) / 60
-                print(f"{minutes:3.0f} min: {levels(cluster)}, {len(clients.faults)} faults", *clients.faults[:1], flush=True)
+                print(f"{minutes:3.0f} min: {levels(cluster)}, {clients.counts['visitors told']:,} visitors, {len(clients.faults)} faults",
+                      *clients.faults[-1:], flush=True)
+                clients.check_progress()
                 if minutes >= options.minutes:
                     break
                 cluster.stop(only=[victim])
