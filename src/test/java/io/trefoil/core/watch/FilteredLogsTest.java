@@ -122,6 +122,29 @@ class FilteredLogsTest extends WatchFixture {
     assertEquals(List.of("b2"), toldKeys());
   }
 
+  /// Node 1 answers each question before the next input, as a node's own log does.
+  @Test
+  void watchersThatArriveTogetherShareTheirQuestions() {
+    List<String> keys = IntStream.range(10, 60).mapToObj(number -> "b" + number).toList();
+    keys.forEach(key -> write(key, 1, 2, 3));
+    poll(1, 2, 3);
+
+    int catchUps = 0;
+    for (int i = 0; i < keys.size(); i++) {
+      var command = resuming(2 + i, prefix(keys.get(i)), 0);
+      handleBeforeAlarms(new Input.Told<>(new Notice.Commanded(command)));
+      if (question(1).wanted().version() > question(1).wanted().known()) {
+        catchUps++;
+        poll(1);
+      }
+    }
+    assertEquals(1, catchUps, "only the first watcher has a question of its own");
+    passSeconds(0);
+    poll(1, 2, 2);
+
+    assertEquals(keys, toldKeys().stream().sorted().toList());
+  }
+
   @Test
   void aWatcherResyncsIfTheLogsNoLongerHaveWhatTheNodeSkipped() {
     write("b", 1, 2, 3);
@@ -372,11 +395,15 @@ class FilteredLogsTest extends WatchFixture {
 
   /// A watcher arrives whose marks in all three logs are at one number.
   private void resume(long number, WatchedKeys keys, int after) {
+    watch(resuming(number, keys, after));
+  }
+
+  private static Command.Watch resuming(long number, WatchedKeys keys, int after) {
     var position = new StringBuilder("1");
     for (int node = 1; node <= 3; node++) {
       position.append("." + new NodeId(node) + "-1-" + after);
     }
-    watch(new Command.Watch(number, keys, Optional.of(position.toString()), false, 5_000));
+    return new Command.Watch(number, keys, Optional.of(position.toString()), false, 5_000);
   }
 
   private void write(String key, int... nodes) {

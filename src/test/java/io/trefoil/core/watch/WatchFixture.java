@@ -30,10 +30,12 @@ import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.server.FakeReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -50,6 +52,7 @@ abstract class WatchFixture {
   long nanos;
   final Map<NodeId, WatchMessage.Follow> questions = new HashMap<>();
   String caughtUp = "";
+  private final SequencedSet<WatchAlarm> due = new LinkedHashSet<>();
 
   /// The key "a" is in a partition of its own.
   record TwoPartitions(ReplicaSet voters, ReplicaSet others, List<NodeId> down)
@@ -228,13 +231,26 @@ abstract class WatchFixture {
     handle(new Input.Heard<>(peer(new NodeId(node)), changes));
   }
 
+  /// Handles an input, and then the alarms that are due at once.
   void handle(Input<WatchMessage, WatchAlarm> input) {
+    handleBeforeAlarms(input);
+    while (!due.isEmpty()) {
+      handleBeforeAlarms(new Input.Fired<>(due.removeFirst(), 0));
+    }
+  }
+
+  void handleBeforeAlarms(Input<WatchMessage, WatchAlarm> input) {
     machine.on(
         input,
         new Now(nanos, nanos / 1_000_000),
         effect -> {
           if (effect instanceof Effect.Send<?, ?, ?>(Peer to, WatchMessage.Follow question)) {
             questions.put(to.id(), question);
+          } else if (effect instanceof Effect.Wake(WatchAlarm alarm, var after)) {
+            due.remove(alarm);
+            if (after.isZero()) {
+              due.add(alarm);
+            }
           } else if (effect
               instanceof
               Effect.Announce<?, ?, ?>(Event.OfWatch(_, WatchEvent.CaughtUp(String position)))) {

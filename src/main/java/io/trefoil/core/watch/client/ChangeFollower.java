@@ -122,7 +122,8 @@ public final class ChangeFollower {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
     var wish = new PendingWatchers.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
     pending.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
-    if (interests.add(command.keys())) {
+    boolean isNewInterest = interests.add(command.keys());
+    if (isNewInterest) {
       feeds.values().forEach(Feed::widen);
     }
     if (epoch == 0) {
@@ -136,10 +137,10 @@ public final class ChangeFollower {
     // Only the voters of these keys are asked now. The others learn of them with their next poll.
     for (NodeId voter : coverage.voters(command.keys())) {
       if (feeds.get(voter).canCatchUp()) {
-        ask(voter, turn);
+        askSoon(voter, turn);
       }
     }
-    if (from.isEmpty()) {
+    if (from.isEmpty() && !isNewInterest) {
       admit(turn);
     }
   }
@@ -195,8 +196,21 @@ public final class ChangeFollower {
     long number = barrier;
     for (NodeId voter : coverage.voters(keys)) {
       if (feeds.get(voter).await(number)) {
-        ask(voter, turn);
+        askSoon(voter, turn);
       }
+    }
+  }
+
+  /// Asks a voter now, or, if several watchers are pending, after the inputs that are queued.
+  ///
+  /// When a node dies, thousands of its watchers may arrive here at once, and they must share their
+  /// questions. This node's own log answers before the next input, so it would otherwise be read
+  /// again for each of them, and each answer would be tried on all that are pending.
+  private void askSoon(NodeId node, WatchTurn turn) {
+    if (pending.size() > 1) {
+      turn.wake(new RepeatDue(node), Duration.ZERO);
+    } else {
+      ask(node, turn);
     }
   }
 
@@ -207,7 +221,7 @@ public final class ChangeFollower {
     turn.wake(new RepeatDue(node), REPEAT);
   }
 
-  /// Asks a voter again that has not answered in time.
+  /// Asks a voter that has not answered in time, or whose question was put off by [#askSoon].
   public void repeatDue(NodeId node, WatchTurn turn) {
     if (feeds.containsKey(node)) {
       ask(node, turn);

@@ -138,6 +138,10 @@ final class PendingWatchers {
     return wishes.isEmpty();
   }
 
+  int size() {
+    return wishes.size();
+  }
+
   /// The keys of all pending watchers.
   Set<WatchedKeys> keys() {
     return groups.keySet().stream()

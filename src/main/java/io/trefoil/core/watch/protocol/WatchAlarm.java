@@ -8,7 +8,8 @@ public sealed interface WatchAlarm {
   /// It is time to answer the followers that wait for this node's changes.
   record AnswerDue() implements WatchAlarm {}
 
-  /// A voter has not answered a [WatchMessage.Follow] in time, so it is asked again.
+  /// A voter is sent another [WatchMessage.Follow]: it has not answered the last one in time, or
+  /// new watchers wait for it.
   record RepeatDue(NodeId node) implements WatchAlarm {}
 
   /// The follower's periodic check for undecided changes, timeouts and lost quorums.
