@@ -2,7 +2,6 @@ package io.trefoil.service;
 
 import io.trefoil.service.problem.ProblemException;
 import java.nio.ByteBuffer;
-import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /// An Idempotency-Key, as the numbers under which its outcome is remembered.
@@ -15,14 +14,13 @@ public record IdempotencyKey(long hash, long sequence) {
 
   private static final int MAX_LENGTH = 64;
   private static final String SESSION = "trefoil-session:";
-  private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,13}");
+  private static final int MAX_DIGITS = 14;
 
   /// Reads any text, or `trefoil-session:NAME:NUMBER`.
   ///
   /// @throws ProblemException if the text is no Idempotency-Key
   public static IdempotencyKey parse(String text) {
-    boolean printable = text.chars().allMatch(c -> c >= ' ' && c < 0x7f);
-    if (text.isEmpty() || text.length() > MAX_LENGTH || !printable) {
+    if (!consistsOf(text, ' ', '~', MAX_LENGTH)) {
       throw ProblemException.badRequest(
           "The header Idempotency-Key has %d characters; it must have 1 to %d printable ASCII characters."
               .formatted(text.length(), MAX_LENGTH));
@@ -32,13 +30,25 @@ public record IdempotencyKey(long hash, long sequence) {
     }
     int colon = text.lastIndexOf(':');
     String number = text.substring(colon + 1);
-    if (colon <= SESSION.length() || !NUMBER.matcher(number).matches()) {
+    if (colon <= SESSION.length()
+        || !consistsOf(number, '0', '9', MAX_DIGITS)
+        || number.startsWith("0")) {
       throw ProblemException.badRequest(
           "The Idempotency-Key of a session has the form "
               + SESSION
               + "NAME:NUMBER, with a number above 0 of up to 14 digits.");
     }
     return new IdempotencyKey(hash(text.substring(0, colon)), Long.parseLong(number));
+  }
+
+  /// Whether a text has 1 to `maxLength` characters, all from `first` to `last`.
+  private static boolean consistsOf(String text, char first, char last, int maxLength) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < first || text.charAt(i) > last) {
+        return false;
+      }
+    }
+    return !text.isEmpty() && text.length() <= maxLength;
   }
 
   /// The first 64 bits of the text's SHA-256. The result is the same on every node, and never 0,

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class DataDirectory implements AutoCloseable {
 
   /// The format that this release reads and writes.
-  static final int FORMAT = 8;
+  static final int FORMAT = 9;
 
   private static final String PREFIX = "trefoil ";
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StartIT {
 
-  private static final String FORMAT = "trefoil 8\n";
+  private static final String FORMAT = "trefoil 9\n";
   private static final String NO_DELAY = "-Dtrefoil.shutdown-delay=0s";
   private static final String NOT_READY = "urn:trefoil:problem:not-ready";
   private static final int ENDED_BY_SIGTERM = 143;

@@ -18,14 +18,7 @@ public sealed interface ChangeResult {
 
   /// The size of the reply in bytes; 0 if there is none.
   default int replyBytes() {
-    return switch (this) {
-      case Written(_, var reply) -> reply.isPresent() ? reply.get().bytes().length : 0;
-      case Kept(var reply) -> reply.bytes().length;
-      case Read(var record) -> record.map(Record::valueBytes).orElse(0);
-      case Transacted(var results) ->
-          results.size() * DedupState.RESULT_BYTES + replyBytes(results);
-      case Refused _, Invalid _ -> 0;
-    };
+    return 0;
   }
 
   /// The total size of the results' replies in bytes.
@@ -41,21 +34,41 @@ public sealed interface ChangeResult {
   ///
   /// @param reply the data for the client, such as the sum of an addition; empty if the change has
   ///   none
-  record Written(Version version, Optional<Value> reply) implements ChangeResult {}
+  record Written(Version version, Optional<Value> reply) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return reply.isPresent() ? reply.get().bytes().length : 0;
+    }
+  }
 
   /// A program ran and replied, but wrote nothing.
-  record Kept(Value reply) implements ChangeResult {}
+  record Kept(Value reply) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return reply.bytes().length;
+    }
+  }
 
   /// An operation of a transaction has read its key.
   ///
   /// @param record empty if the key had no value
-  record Read(Optional<Record> record) implements ChangeResult {}
+  record Read(Optional<Record> record) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return record.map(Record::valueBytes).orElse(0);
+    }
+  }
 
   /// The result of a transaction. If any of its operations failed, nothing was written, and only
   /// the results of the failed operations have a meaning.
   ///
   /// @param results one for each operation
-  record Transacted(List<ChangeResult> results) implements ChangeResult {}
+  record Transacted(List<ChangeResult> results) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return results.size() * DedupState.RESULT_BYTES + ChangeResult.replyBytes(results);
+    }
+  }
 
   /// The change's condition did not hold, so nothing was written.
   ///

@@ -1,7 +1,7 @@
 package io.trefoil.core.model;
 
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 
 /// An idempotency record: the result of a change that had an Idempotency-Key. A retry with the same
 /// Idempotency-Key gets this result instead of being applied.
@@ -26,10 +26,10 @@ public record StoredOutcome(
           .thenComparing(each -> !each.isWithheld());
 
   /// The total size of the replies in some records, in bytes.
-  public static int replyBytes(Collection<StoredOutcome> outcomes) {
+  public static int replyBytes(List<StoredOutcome> outcomes) {
     int bytes = 0;
-    for (StoredOutcome each : outcomes) {
-      bytes += each.result.replyBytes();
+    for (int i = 0, count = outcomes.size(); i < count; i++) {
+      bytes += outcomes.get(i).result.replyBytes();
     }
     return bytes;
   }

@@ -79,7 +79,7 @@ import java.util.Set;
 public final class Node implements Machine<Envelope, Alarm, Write> {
 
   /// The version of the protocol that this code speaks.
-  public static final int WIRE_VERSION = 11;
+  public static final int WIRE_VERSION = 12;
 
   private static final String REFUSED =
       "the cluster has refused this node, which is a clone, has an old disk, or has the name of a"

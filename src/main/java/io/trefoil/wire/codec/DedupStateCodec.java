@@ -3,6 +3,8 @@ package io.trefoil.wire.codec;
 import static io.trefoil.wire.codec.UndecodableException.because;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.ChangeResult.Cause;
@@ -18,6 +20,8 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.ModelProto.ChangeResult.Kind;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,32 +79,77 @@ final class DedupStateCodec {
 
   static void encodeOutcomes(
       ProtoWriter out, int field, List<StoredOutcome> outcomes, Ballot ballot) {
-    for (StoredOutcome outcome : outcomes) {
-      int message = out.begin(field);
-      out.fixed64(ModelProto.StoredOutcome.IDEMPOTENCY_FIELD_NUMBER, outcome.idempotency());
-      out.fixed64(ModelProto.StoredOutcome.FINGERPRINT_FIELD_NUMBER, outcome.fingerprint());
-      out.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER, outcome.untilMillis());
-      encode(out, ModelProto.StoredOutcome.RESULT_FIELD_NUMBER, outcome.result(), ballot);
-      out.varint(ModelProto.StoredOutcome.SEQUENCE_FIELD_NUMBER, outcome.sequence());
-      out.end(message);
+    int count = outcomes.size();
+    if (count == 0) {
+      return;
     }
+    var idempotencies = new long[count];
+    var fingerprints = new long[count];
+    var times = new long[count];
+    var sequences = new long[count];
+    var written = new long[count];
+    List<ChangeResult> results = new ArrayList<>();
+    long previousMillis = 0;
+    for (int i = 0; i < count; i++) {
+      StoredOutcome outcome = outcomes.get(i);
+      idempotencies[i] = outcome.idempotency();
+      fingerprints[i] = outcome.fingerprint();
+      times[i] = CodedOutputStream.encodeZigZag64(outcome.untilMillis() - previousMillis);
+      previousMillis = outcome.untilMillis();
+      sequences[i] = outcome.sequence();
+      if (outcome.result() instanceof ChangeResult.Written(Version version, var reply)
+          && reply.isEmpty()
+          && isEarlierStep(version.ballot(), ballot)) {
+        written[i] = ballot.step() - version.ballot().step() + 1;
+      } else {
+        results.add(outcome.result());
+      }
+    }
+    int message = out.begin(field);
+    out.fixed64s(ModelProto.StoredOutcomes.IDEMPOTENCIES_FIELD_NUMBER, idempotencies);
+    out.fixed64s(ModelProto.StoredOutcomes.FINGERPRINTS_FIELD_NUMBER, fingerprints);
+    out.varints(ModelProto.StoredOutcomes.UNTIL_MILLIS_FIELD_NUMBER, times);
+    out.varints(ModelProto.StoredOutcomes.SEQUENCES_FIELD_NUMBER, sequences);
+    out.varints(ModelProto.StoredOutcomes.WRITTEN_FIELD_NUMBER, written);
+    encodeResults(out, ModelProto.StoredOutcomes.RESULTS_FIELD_NUMBER, results, ballot);
+    out.end(message);
   }
 
   static List<StoredOutcome> outcomes(ProtoReader in, int field, Ballot ballot)
       throws UndecodableException {
-    return in.repeated(field, each -> outcome(each, ballot));
+    return in.has(field) ? outcomes(in.message(field), ballot) : List.of();
   }
 
-  private static StoredOutcome outcome(ProtoReader in, Ballot ballot) throws UndecodableException {
-    long idempotency = in.fixed64(ModelProto.StoredOutcome.IDEMPOTENCY_FIELD_NUMBER);
-    long fingerprint = in.fixed64(ModelProto.StoredOutcome.FINGERPRINT_FIELD_NUMBER);
-    long untilMillis =
-        ModelCodec.millis(in.varint(ModelProto.StoredOutcome.UNTIL_MILLIS_FIELD_NUMBER));
-    unless(idempotency != 0 && untilMillis != 0, "idempotency");
-    ChangeResult result =
-        result(in.message(ModelProto.StoredOutcome.RESULT_FIELD_NUMBER), ballot, true);
-    long sequence = sequence(in.varint(ModelProto.StoredOutcome.SEQUENCE_FIELD_NUMBER));
-    return new StoredOutcome(idempotency, sequence, fingerprint, untilMillis, result);
+  private static List<StoredOutcome> outcomes(ProtoReader in, Ballot ballot)
+      throws UndecodableException {
+    long[] idempotencies = in.fixed64s(ModelProto.StoredOutcomes.IDEMPOTENCIES_FIELD_NUMBER);
+    long[] fingerprints = in.fixed64s(ModelProto.StoredOutcomes.FINGERPRINTS_FIELD_NUMBER);
+    long[] times = in.varints(ModelProto.StoredOutcomes.UNTIL_MILLIS_FIELD_NUMBER);
+    long[] sequences = in.varints(ModelProto.StoredOutcomes.SEQUENCES_FIELD_NUMBER);
+    long[] written = in.varints(ModelProto.StoredOutcomes.WRITTEN_FIELD_NUMBER);
+    Iterator<ChangeResult> results =
+        in.repeated(
+                ModelProto.StoredOutcomes.RESULTS_FIELD_NUMBER, each -> result(each, ballot, true))
+            .iterator();
+    int count = idempotencies.length;
+    unless(fingerprints.length == count && times.length == count, "idempotency");
+    unless(sequences.length == count && written.length == count, "idempotency");
+    var outcomes = new StoredOutcome[count];
+    long untilMillis = 0;
+    for (int i = 0; i < count; i++) {
+      untilMillis = ModelCodec.millis(untilMillis + CodedInputStream.decodeZigZag64(times[i]));
+      unless(idempotencies[i] != 0 && untilMillis != 0, "idempotency");
+      unless(written[i] != 0 || results.hasNext(), "result");
+      ChangeResult result =
+          written[i] == 0
+              ? results.next()
+              : new ChangeResult.Written(stepsBefore(written[i] - 1, ballot), Optional.empty());
+      outcomes[i] =
+          new StoredOutcome(
+              idempotencies[i], sequence(sequences[i]), fingerprints[i], untilMillis, result);
+    }
+    unless(!results.hasNext(), "result");
+    return List.of(outcomes);
   }
 
   static long sequence(long number) throws UndecodableException {
@@ -216,7 +265,7 @@ final class DedupStateCodec {
   }
 
   private static void encodeVersion(ProtoWriter out, Ballot version, Ballot ballot) {
-    if (version.sharesTermWith(ballot) && version.step() <= ballot.step()) {
+    if (isEarlierStep(version, ballot)) {
       out.optionalVarint(
           ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER, ballot.step() - version.step());
     } else {
@@ -233,12 +282,19 @@ final class DedupStateCodec {
     return switch (field) {
       case ModelProto.ChangeResult.BALLOT_FIELD_NUMBER ->
           Optional.of(ModelCodec.version(in.message(field)));
-      case ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER -> {
-        long steps = in.varint(field);
-        unless(steps >= 0 && steps <= ballot.step(), "ballot");
-        yield Optional.of(new Version(ballot.withStep(ballot.step() - steps)));
-      }
+      case ModelProto.ChangeResult.STEPS_BEFORE_FIELD_NUMBER ->
+          Optional.of(stepsBefore(in.varint(field), ballot));
       default -> Optional.empty();
     };
+  }
+
+  /// Whether a version can be written as a number of steps before a ballot, which may be 0.
+  private static boolean isEarlierStep(Ballot version, Ballot ballot) {
+    return version.sharesTermWith(ballot) && version.step() <= ballot.step();
+  }
+
+  private static Version stepsBefore(long steps, Ballot ballot) throws UndecodableException {
+    unless(steps >= 0 && steps <= ballot.step(), "ballot");
+    return new Version(ballot.withStep(ballot.step() - steps));
   }
 }

@@ -11,8 +11,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -202,27 +200,45 @@ public final class ProtoReader {
 
   /// Reads a repeated `uint32` or enum.
   int[] uint32s(int wanted) throws UndecodableException {
+    long[] numbers = varints(wanted);
+    var all = new int[numbers.length];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = (int) numbers[i];
+    }
+    return all;
+  }
+
+  /// Reads a repeated `uint64`.
+  long[] varints(int wanted) throws UndecodableException {
     if (!has(wanted, WIRETYPE_LENGTH_DELIMITED)) {
-      return new int[0];
+      return new long[0];
     }
     int end = position;
-    var all = new int[end - start];
     int count = 0;
+    for (int i = start; i < end; i++) {
+      count += source[i] >= 0 ? 1 : 0;
+    }
+    var all = new long[count];
     position = start;
-    while (position < end) {
-      all[count++] = (int) rawVarint();
+    for (int i = 0; i < count; i++) {
+      all[i] = rawVarint();
     }
     unless(position == end, MALFORMED);
     next();
-    return Arrays.copyOf(all, count);
+    return all;
   }
 
   /// Reads a repeated `fixed64`.
   long[] fixed64s(int wanted) throws UndecodableException {
-    ByteBuffer packed = ByteBuffer.wrap(bytes(wanted)).order(ByteOrder.LITTLE_ENDIAN);
-    unless(packed.remaining() % Long.BYTES == 0, MALFORMED);
-    var all = new long[packed.remaining() / Long.BYTES];
-    packed.asLongBuffer().get(all);
+    if (!has(wanted, WIRETYPE_LENGTH_DELIMITED)) {
+      return new long[0];
+    }
+    unless((position - start) % Long.BYTES == 0, MALFORMED);
+    var all = new long[(position - start) / Long.BYTES];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = (long) ProtoWriter.FIXED64.get(source, start + i * Long.BYTES);
+    }
+    next();
     return all;
   }
 

@@ -10,6 +10,9 @@ import com.google.protobuf.MessageLite;
 import io.trefoil.core.model.Check;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +30,10 @@ import java.util.function.ToIntFunction;
 ///
 /// Source: <https://protobuf.dev/programming-guides/encoding/>
 public final class ProtoWriter {
+
+  /// A `fixed64` at any index of a byte array.
+  static final VarHandle FIXED64 =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /// Null while measuring.
   private final byte[] target;
@@ -174,12 +181,26 @@ public final class ProtoWriter {
     }
   }
 
+  /// Writes a repeated `uint64`.
+  void varints(int field, long[] values) {
+    if (values.length > 0) {
+      int list = begin(field);
+      for (long value : values) {
+        rawVarint(value);
+      }
+      end(list);
+    }
+  }
+
   /// Writes a repeated `fixed64`.
   void fixed64s(int field, long... values) {
     if (values.length > 0) {
       int list = begin(field);
       for (long value : values) {
-        rawFixed(value, Long.BYTES);
+        if (target != null) {
+          FIXED64.set(target, position, value);
+        }
+        position += Long.BYTES;
       }
       end(list);
     }

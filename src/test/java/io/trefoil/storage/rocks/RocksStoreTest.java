@@ -296,7 +296,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {7, 9})
+  @ValueSource(ints = {8, 10})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -310,7 +310,7 @@ class RocksStoreTest extends StoreContract {
             .endsWith(
                 "has format "
                     + format
-                    + ", which this release cannot read: it reads format 8."
+                    + ", which this release cannot read: it reads format 9."
                     + " Run 'trefoil backup' with the release that wrote it, and"
                     + " 'trefoil restore' into a new cluster."),
         refusal.getMessage());

@@ -92,7 +92,7 @@ final class IdempotentOutcomes {
   /// Whether a transaction may add its outcome. If not, earlier outcomes must move to the table
   /// first.
   boolean hasRoom() {
-    return StoredOutcome.replyBytes(recent.values()) <= MAX_REPLY_BYTES;
+    return StoredOutcome.replyBytes(toList()) <= MAX_REPLY_BYTES;
   }
 
   /// Stores the result of a request, if the request has an Idempotency-Key.
