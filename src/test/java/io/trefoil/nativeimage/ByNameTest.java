@@ -27,6 +27,8 @@ class ByNameTest {
           "runtime.settings.Setting.declaredIn -> Method.getAnnotation",
           "runtime.settings.Setting.declaredIn -> Method.getName",
           "runtime.settings.Setting.declaredIn -> Method.getReturnType",
+          // A view of an array, which names no member.
+          "wire.codec.ProtoWriter.<clinit> -> MethodHandles.byteArrayViewVarHandle",
           // Registered in reachability-metadata.json.
           "cli.lock.CaughtSignals.install -> Class.forName",
           "cli.lock.CaughtSignals.install -> Class.getConstructor",

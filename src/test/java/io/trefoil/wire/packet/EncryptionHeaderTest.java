@@ -89,7 +89,7 @@ class EncryptionHeaderTest {
     String head = HexFormat.of().formatHex(bytes, 0, EncryptionHeader.HEAD_BYTES);
     String id = K.toString().substring("key ".length());
     assertEquals(
-        "54460b0"
+        "54460c0"
             + peerCipher.kind
             + id
             + "0102030405060708"
