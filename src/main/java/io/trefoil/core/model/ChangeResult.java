@@ -17,9 +17,7 @@ public sealed interface ChangeResult {
   }
 
   /// The size of the reply in bytes; 0 if there is none.
-  default int replyBytes() {
-    return 0;
-  }
+  int replyBytes();
 
   /// The total size of the results' replies in bytes.
   static int replyBytes(List<ChangeResult> results) {
@@ -73,10 +71,20 @@ public sealed interface ChangeResult {
   /// The change's condition did not hold, so nothing was written.
   ///
   /// @param current the version of the key's value at that moment; empty if it had no value
-  record Refused(Optional<Version> current) implements ChangeResult {}
+  record Refused(Optional<Version> current) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return 0;
+    }
+  }
 
   /// The change could not be applied for a reason other than its condition, so nothing was written.
-  record Invalid(Cause cause) implements ChangeResult {}
+  record Invalid(Cause cause) implements ChangeResult {
+    @Override
+    public int replyBytes() {
+      return 0;
+    }
+  }
 
   /// Why a change cannot be applied.
   enum Cause {

@@ -288,7 +288,7 @@ final class DedupStateCodec {
     };
   }
 
-  /// Whether a version can be written as a number of steps before a ballot, which may be 0.
+  /// Whether a version is the ballot itself, or lies some steps before it in the same term.
   private static boolean isEarlierStep(Ballot version, Ballot ballot) {
     return version.sharesTermWith(ballot) && version.step() <= ballot.step();
   }

@@ -263,26 +263,19 @@ public final class ProtoReader {
     type = (int) tag & 7;
     switch (type) {
       case WIRETYPE_VARINT -> number = rawVarint();
-      case WIRETYPE_FIXED64 -> number = rawFixed(Long.BYTES);
-      case WIRETYPE_FIXED32 -> number = rawFixed(Integer.BYTES);
+      case WIRETYPE_FIXED64 -> number = (long) ProtoWriter.FIXED64.get(source, take(Long.BYTES));
+      case WIRETYPE_FIXED32 -> number = (int) ProtoWriter.FIXED32.get(source, take(Integer.BYTES));
       case WIRETYPE_LENGTH_DELIMITED -> take(rawVarint());
       default -> throw because(MALFORMED);
     }
   }
 
-  private void take(long bytes) throws UndecodableException {
+  /// Moves past the next bytes, and returns the index of the first of them.
+  private int take(long bytes) throws UndecodableException {
     unless(bytes >= 0 && bytes <= to - position, MALFORMED);
     start = position;
     position += (int) bytes;
-  }
-
-  private long rawFixed(int size) throws UndecodableException {
-    take(size);
-    long value = 0;
-    for (int i = position - 1; i >= start; i--) {
-      value = value << Byte.SIZE | source[i] & 0xff;
-    }
-    return value;
+    return start;
   }
 
   private long rawVarint() throws UndecodableException {

@@ -35,6 +35,10 @@ public final class ProtoWriter {
   static final VarHandle FIXED64 =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+  /// A `fixed32` at any index of a byte array.
+  static final VarHandle FIXED32 =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
   /// Null while measuring.
   private final byte[] target;
 
@@ -143,7 +147,7 @@ public final class ProtoWriter {
   public void fixed64(int field, long value) {
     if (value != 0) {
       tag(field, WIRETYPE_FIXED64);
-      rawFixed(value, Long.BYTES);
+      rawFixed64(value);
     }
   }
 
@@ -151,7 +155,10 @@ public final class ProtoWriter {
   public void fixed32(int field, int value) {
     if (value != 0) {
       tag(field, WIRETYPE_FIXED32);
-      rawFixed(value, Integer.BYTES);
+      if (target != null) {
+        FIXED32.set(target, position, value);
+      }
+      position += Integer.BYTES;
     }
   }
 
@@ -197,10 +204,7 @@ public final class ProtoWriter {
     if (values.length > 0) {
       int list = begin(field);
       for (long value : values) {
-        if (target != null) {
-          FIXED64.set(target, position, value);
-        }
-        position += Long.BYTES;
+        rawFixed64(value);
       }
       end(list);
     }
@@ -235,10 +239,10 @@ public final class ProtoWriter {
     target[position++] = (byte) rest;
   }
 
-  private void rawFixed(long value, int size) {
-    for (int i = 0; target != null && i < size; i++) {
-      target[position + i] = (byte) (value >>> Byte.SIZE * i);
+  private void rawFixed64(long value) {
+    if (target != null) {
+      FIXED64.set(target, position, value);
     }
-    position += size;
+    position += Long.BYTES;
   }
 }

@@ -140,6 +140,7 @@ public final class ChangeFollower {
         askSoon(voter, turn);
       }
     }
+    // A watcher must wait for an answer if it resumes, or if no log has been read for its keys.
     if (from.isEmpty() && !isNewInterest) {
       admit(turn);
     }
