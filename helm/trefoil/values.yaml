@@ -28,6 +28,9 @@ cluster:
   # when the cluster is founded, and sets the disruption budget.
   # To change a running cluster: docs/operations/deploying.md, "Five replicas".
   replication: 3
+  # -- Keeps the cluster's version from rising above this number, so that an upgrade can be rolled back
+  # (docs/operations/upgrading.md, "Keeping the way back"). null: it rises when the last pod is upgraded.
+  maxVersion: null
   # -- Seeds outside this release, as `host:port`, to join its pods to an existing cluster. This needs that
   # cluster's `name`, its keys in `peerEncryption.existingSecret`, and its nodes in `networkPolicy.peers`. Empty: the
   # first `seeds` pods.

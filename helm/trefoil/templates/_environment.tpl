@@ -22,6 +22,10 @@
   value: {{ include "trefoil.seeds" . | quote }}
 - name: TREFOIL_CLUSTER_REPLICATION
   value: {{ .Values.cluster.replication | quote }}
+{{- with .Values.cluster.maxVersion }}
+- name: TREFOIL_CLUSTER_MAX_VERSION
+  value: {{ . | quote }}
+{{- end }}
 - name: TREFOIL_HEALTH_PORT
   value: "9000"
 {{- if .Values.resp.enabled }}

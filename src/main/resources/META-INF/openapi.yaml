@@ -591,6 +591,8 @@ paths:
                       message: Each key has only 1 of 3 replicas; all keys are available.
                       reason: There are too few members.
                       advice: Start more nodes, until there are 3.
+                version: 13
+                versionHeldBy: []
                 stable: true
                 council: [5f1c9e0a77b3d214]
                 steward: 5f1c9e0a77b3d214
@@ -624,7 +626,7 @@ paths:
                     http: 10.0.0.1:8080
                     peer: 10.0.0.1:7400
                     zone: ''
-                    protocolVersion: 1
+                    protocolVersion: 13
                     replicas: 4096
                     keys: 120000
                     bytes: 25600000
@@ -1429,7 +1431,7 @@ components:
             http: 10.0.0.2:8080
             peer: 10.0.0.2:7400
             zone: ''
-            protocolVersion: 1
+            protocolVersion: 13
             replicas: 2457
             keys: 120000
             bytes: 25600000
@@ -1882,9 +1884,9 @@ components:
     Cluster:
       description: The cluster as one node sees it.
       type: object
-      required: [summary, name, id, epoch, stable, council, steward, replication, outage, waitingFor, forcedEpoch,
-        damaged, damagedAt, outdated, awaited, silent, starting, far, blocked, cloned, busiest, partitions, members,
-        activities]
+      required: [summary, name, id, epoch, version, versionHeldBy, stable, council, steward, replication, outage,
+        waitingFor, forcedEpoch, damaged, damagedAt, outdated, awaited, silent, starting, far, blocked, cloned,
+        busiest, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1906,7 +1908,14 @@ components:
               items: {$ref: '#/components/schemas/Finding'}
         name: {type: string, description: The cluster's name.}
         id: {type: [string, 'null'], description: Its id; null while no map is known.}
-        epoch: {type: integer, format: int64, description: The version of the cluster map; 0 while none is known.}
+        epoch: {type: integer, format: int64, description: The number of the cluster map; 0 while none is known.}
+        version: {type: integer, description: The version of the protocol between the nodes; 0 while no map is known.}
+        versionHeldBy:
+          description: |
+            Names of the members that keep the version from rising. They run an earlier release, have the setting
+            `trefoil.cluster.max-version`, or are away.
+          type: array
+          items: {type: string}
         stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus replica.'}
         council:
           description: Ids of the members that decide on changes of the cluster map.
@@ -2163,7 +2172,7 @@ components:
         http: {type: string, description: 'Its address for clients, with https:// if only for TLS; empty if not known.'}
         peer: {type: string, description: Its address for other nodes.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
-        protocolVersion: {type: integer, description: The highest protocol version it speaks.}
+        protocolVersion: {type: integer, description: The newest cluster version that it allows; 0 if unknown.}
         replicas: {type: integer, description: 'Partitions that need a replica on it.'}
         keys:
           description: About how many keys with a value it stores; null if not known.

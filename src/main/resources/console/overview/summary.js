@@ -10,7 +10,9 @@ export function summary(status, isStale) {
   const [state, ...consequence] = message.split(/(?<=; )/);
   return html`<section class="cluster-summary">
     <div class="stack">
-      <p class="muted">Cluster <strong>${status.name}</strong> · epoch ${status.epoch}</p>
+      <p class="muted">
+        Cluster <strong>${status.name}</strong> · epoch ${status.epoch}${version(status)}
+      </p>
       <h1 aria-live="polite">
         ${isStale ? "Last known: " : ""}${state}<span>${consequence}</span>
       </h1>
@@ -20,6 +22,12 @@ export function summary(status, isStale) {
     </div>
     ${status.id && html`<a href=${href("ring")} title="Open the ring"><ring-chart compact></ring-chart></a>`}
   </section>`;
+}
+
+/** The cluster's version, and the members that keep it from rising. */
+function version({ version, versionHeldBy }) {
+  const held = versionHeldBy?.length ? `, held back by ${versionHeldBy.join(", ")}` : "";
+  return version ? ` · version ${version}${held}` : "";
 }
 
 /** The first finding's message is the headline, so only the others repeat theirs. */

@@ -67,8 +67,8 @@ public enum Scenario {
   /// All kinds of operations, with nodes that can only send or only receive. Clients repeat every
   /// write until they know that it was done.
   ONE_SIDED(FaultMix.ONE_SIDED, Scenario::persistentRegisters),
-  /// The same, with nodes of this release and of the next, whose packets contain fields that this
-  /// release does not know.
+  /// The same, in a cluster of the earlier release that is upgraded node by node. Some nodes go
+  /// back for a while, before or after the cluster's version rises.
   UPGRADES(FaultMix.UPGRADES, Scenario::longRegisters),
   /// The same, and a forger sends false claims about members, and false maps.
   FORGERIES(FaultMix.FORGERIES, Scenario::longRegisters),
@@ -95,8 +95,8 @@ public enum Scenario {
   TRANSACTIONS(FaultMix.EVERYTHING, Scenario::transactions),
 
   /// Clients do all of this, and a crowd shares one key. Nodes change their addresses, links flap,
-  /// disks lose parts of their content, forgers send false messages, and some nodes are of the next
-  /// release: every fault there is. Keys have three or five replicas, and the operator changes
+  /// disks lose parts of their content, forgers send false messages, and half of the clusters are
+  /// upgraded: every fault there is. Keys have three or five replicas, and the operator changes
   /// that.
   MAYHEM(FaultMix.MAYHEM, Scenario::allKinds),
   /// Many keys are created, read, updated and deleted, without faults.
@@ -190,6 +190,11 @@ public enum Scenario {
         || this == REUNIONS
         || this == MAYHEM
         || this == TRANSACTIONS;
+  }
+
+  /// Whether the cluster is founded by the earlier release, and upgraded during the run.
+  boolean isUpgraded(RandomGenerator random) {
+    return this == UPGRADES || this == MAYHEM && random.nextBoolean();
   }
 
   /// The settings of its world.

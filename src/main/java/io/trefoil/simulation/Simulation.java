@@ -1,5 +1,6 @@
 package io.trefoil.simulation;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OtherVersion;
@@ -143,8 +144,17 @@ public final class Simulation {
 
   /// Runs to the end, or to the first violation.
   public Report run() {
+    RandomGenerator upgrades = world.streams().stream("upgrades");
+    boolean isUpgraded = settings.scenario().isUpgraded(upgrades);
+    if (isUpgraded) {
+      world.hosts().forEach(host -> world.setRelease(host, Host.Release.EARLIER));
+    }
     world.startSeeds();
     if (await(READY_WITHIN, this::areSeedsReady, "a cluster becomes ready")) {
+      if (isUpgraded) {
+        FaultPlan.upgrade(upgrades, settings.nodes(), settings.duration())
+            .begin(world, this::happens);
+      }
       runFaults();
       boolean well = heal() && (changesMaps() ? awaitRest() : awaitStable()) && awaitMirrors();
       well = well && (!settings.scenario().isWatched() || awaitExpiries());
@@ -172,6 +182,12 @@ public final class Simulation {
 
   private boolean isReady() {
     return world.hosts().stream().allMatch(ready);
+  }
+
+  private boolean isNewest() {
+    return !changesMaps()
+        || world.running().stream()
+            .allMatch(host -> host.node().maps().version() == ClusterVersion.NEWEST);
   }
 
   private boolean happens(Fault fault) {
@@ -212,6 +228,9 @@ public final class Simulation {
       return false;
     }
     if (isLost() || !await(ANSWERED_WITHIN, this::isReady, "a healed cluster becomes ready")) {
+      return false;
+    }
+    if (!await(STABLE_WITHIN, this::isNewest, "a healed cluster has the newest version")) {
       return false;
     }
     if (!await(

@@ -1,5 +1,6 @@
 package io.trefoil.storage;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.Folders;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 ///
 /// | entry | holds |
 /// | --- | --- |
-/// | `format` | one line, `trefoil N`: the version of everything below |
+/// | `format` | one line, `trefoil N`: the newest [ClusterVersion] that the folder was used in; 9 stands for 12 |
 /// | `lock` | nothing; it is locked while a process uses the folder |
 /// | `synced` | how far the database's log was synced |
 /// | `store/` | the database |
@@ -28,11 +29,12 @@ import java.util.stream.Stream;
 /// | `spare` | nothing of value: space that the store gives up when the disk is full |
 /// | `native/` | RocksDB's library, copied once |
 ///
-/// A folder of another format is refused.
+/// A folder of a version that this build does not support is refused.
 public final class DataDirectory implements AutoCloseable {
 
-  /// The format that this release reads and writes.
-  static final int FORMAT = 9;
+  /// The format of a new folder. It is that of cluster version 12, and the only one that release
+  /// 84df5d27 opens. Later formats have the number of their cluster version.
+  private static final int FIRST_FORMAT = 9;
 
   private static final String PREFIX = "trefoil ";
 
@@ -43,6 +45,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
+  private int version = ClusterVersion.OLDEST;
 
   private DataDirectory(Path path, FileChannel channel) {
     this.path = path;
@@ -80,6 +83,15 @@ public final class DataDirectory implements AutoCloseable {
     } catch (UnusableDirectoryException unusable) {
       directory.close();
       throw unusable;
+    }
+  }
+
+  /// Records durably that the folder is about to get content of this cluster version, so that older
+  /// builds refuse it. The recorded version never falls. Only the thread that commits calls this.
+  public void raiseVersion(int needed) throws IOException {
+    if (needed > version) {
+      writeFormat(needed);
+      version = needed;
     }
   }
 
@@ -172,7 +184,7 @@ public final class DataDirectory implements AutoCloseable {
       if (Files.exists(file)) {
         checkVersion(Files.readString(file).strip());
       } else if (isEmpty()) {
-        writeFormat();
+        writeFormat(FIRST_FORMAT);
       } else {
         throw new UnusableDirectoryException(
             path, "holds files that do not belong to a node: choose an empty one");
@@ -185,19 +197,20 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private void checkVersion(String line) throws UnusableDirectoryException {
-    if (line.equals(PREFIX + FORMAT)) {
-      return;
+    if (!line.matches(PREFIX + "\\d{1,9}")) {
+      throw new UnusableDirectoryException(
+          path, "has a damaged format file, which reads '" + line + "'");
     }
-    throw new UnusableDirectoryException(
-        path,
-        line.matches(PREFIX + "\\d{1,9}")
-            ? "has format "
-                + line.substring(PREFIX.length())
-                + ", which this release cannot read: it reads format "
-                + FORMAT
-                + ". Run 'trefoil backup' with the release that wrote it, and 'trefoil restore'"
-                + " into a new cluster"
-            : "has a damaged format file, which reads '" + line + "'");
+    int format = Integer.parseInt(line.substring(PREFIX.length()));
+    version = format == FIRST_FORMAT ? ClusterVersion.OLDEST : format;
+    if (!ClusterVersion.isSupported(version)) {
+      throw new UnusableDirectoryException(
+          path,
+          ("has format %d, which this release cannot read: it is for clusters of versions %d to %d."
+                  + " Start the node with the release that used the folder last. To change the release, run"
+                  + " 'trefoil backup' with that one, and 'trefoil restore' into a new cluster")
+              .formatted(format, ClusterVersion.OLDEST, ClusterVersion.NEWEST));
+    }
   }
 
   private boolean isEmpty() throws IOException {
@@ -206,8 +219,8 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private void writeFormat() throws IOException {
-    String line = PREFIX + FORMAT + "\n";
+  private void writeFormat(int format) throws IOException {
+    String line = PREFIX + format + "\n";
     AtomicFile.write(path.resolve("format"), line.getBytes(StandardCharsets.UTF_8));
   }
 }

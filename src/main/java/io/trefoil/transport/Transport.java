@@ -206,7 +206,7 @@ public final class Transport implements PeerStreams {
     switch (packetReceiver.decode(SocketKind.DATAGRAM, datagram.data().getBytes())) {
       case DecodedPacket.Rejected(String reason) -> {
         packetReceiver.reject(reason, datagram.sender().hostAddress());
-        if (reason.equals(PacketCodec.OTHER_VERSION) && datagram.sender().port() > 0) {
+        if (PacketCodec.isVersionMismatch(reason) && datagram.sender().port() > 0) {
           PacketCodec.refusalOf(datagram.data().length())
               .ifPresent(refusal -> datagramSender.send(sourceOf(datagram), refusal));
         }

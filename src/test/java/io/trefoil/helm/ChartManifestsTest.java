@@ -98,6 +98,12 @@ class ChartManifestsTest {
         told);
   }
 
+  @Test
+  void aValueHoldsTheClustersVersion() {
+    assertEquals(
+        "12", environment(set("cluster: {maxVersion: 12}")).get("TREFOIL_CLUSTER_MAX_VERSION"));
+  }
+
   /// A key and an operator's token are made at the installation, unless secrets are named.
   @Test
   void keysAndTokensAreInSecretsAndNowhereElse() {

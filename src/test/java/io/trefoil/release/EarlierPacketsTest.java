@@ -3,9 +3,11 @@ package io.trefoil.release;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.simulation.world.VirtualWire;
 import io.trefoil.wire.RandomMessages;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.DecodedPacket;
@@ -18,17 +20,24 @@ import io.trefoil.wire.packet.PeerCipher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Builds with the same protocol version understand each other, and others refuse each other.
+/// This build understands the packets of earlier releases, and changes formats only by additions.
 class EarlierPacketsTest {
 
   private static final long CLUSTER = 0x5eedL;
@@ -38,6 +47,8 @@ class EarlierPacketsTest {
   private static final int PACKETS = 300;
 
   private static final int LARGEST = 3_000;
+
+  private static final Pattern FIELD = Pattern.compile("(\\w+) = \\d+");
 
   @BeforeAll
   static void writeThoseOfThisBuild() throws IOException {
@@ -75,33 +86,63 @@ class EarlierPacketsTest {
       for (byte[] bytes : forms) {
         DecodedPacket read =
             PacketCodec.decode(bytes.clone(), CLUSTER, new PacketOpener(() -> KEYS));
-        if (bytes[2] == PacketCodec.VERSION) {
+        if (ClusterVersion.isSupported(bytes[2])) {
           Envelope envelope =
               assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
           assertArrayEquals(forms.getFirst(), PacketCodec.encode(envelope));
         } else {
-          assertEquals(new DecodedPacket.Rejected(PacketCodec.OTHER_VERSION), read);
+          assertEquals(new DecodedPacket.Rejected(PacketCodec.OLDER_VERSION), read);
         }
       }
     }
   }
 
-  /// An earlier node skips what it does not know. It would admit a later one that cannot work with
-  /// it.
+  /// An earlier node drops what it does not know. So somebody must decide for each new field which
+  /// cluster version it needs, and the simulator must drop it too.
   @Test
   void noFormatChangesWithoutADecision() throws IOException {
-    List<String> known = new ArrayList<>();
-    for (Path release : Fixtures.all()) {
-      known.add(Files.readString(release.resolve("schema.txt")));
-    }
-    assertTrue(
-        known.contains(schema()),
-        "A format has changed. Follow 'Changing a format' in CONTRIBUTING.md.");
+    String advice = "A format has changed. Follow 'Changing a format' in CONTRIBUTING.md.";
+    Map<String, String> earlier = fieldsOf(schemaOf(ClusterVersion.OLDEST));
+    Map<String, String> today = fieldsOf(schema());
+
+    Map<String, String> kept = new TreeMap<>(today);
+    kept.keySet().retainAll(earlier.keySet());
+    assertEquals(earlier, kept, advice);
+    today.keySet().removeAll(earlier.keySet());
+    assertEquals(new TreeSet<>(VirtualWire.NEWER_FIELDS.keySet()), today.keySet(), advice);
   }
 
-  /// The protocol's version, and all protobuf sources without their comments.
+  /// The schema of the release whose newest version this is.
+  private static String schemaOf(int version) throws IOException {
+    for (Path release : Fixtures.all()) {
+      String schema = Files.readString(release.resolve("schema.txt"));
+      if (schema.startsWith("protocol " + version + "\n")) {
+        return schema;
+      }
+    }
+    return fail("no release has version " + version);
+  }
+
+  /// The declaration of each field and enum constant, by a name such as `ClusterMap.epoch`.
+  private static Map<String, String> fieldsOf(String schema) {
+    Map<String, String> fields = new TreeMap<>();
+    Deque<String> types = new ArrayDeque<>();
+    for (String line : schema.lines().toList()) {
+      Matcher field = FIELD.matcher(line);
+      if (line.endsWith("{")) {
+        types.push(line.startsWith("oneof ") ? types.peek() : line.split(" ")[1]);
+      } else if (line.equals("}")) {
+        types.pop();
+      } else if (field.find()) {
+        fields.merge(types.peek() + "." + field.group(1), line, String::concat);
+      }
+    }
+    return fields;
+  }
+
+  /// The newest cluster version, and all protobuf sources without their comments.
   private static String schema() throws IOException {
-    var text = new StringBuilder("protocol " + PacketCodec.VERSION + "\n");
+    var text = new StringBuilder("protocol " + ClusterVersion.NEWEST + "\n");
     try (Stream<Path> files = Files.list(Path.of("src/main/proto"))) {
       for (Path file : files.sorted().toList()) {
         Files.readAllLines(file).stream()

@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -187,6 +188,7 @@ public final class TestCluster implements AutoCloseable {
             new Partitions(64),
             ClusterMap.DEFAULT_REPLICATION,
             32,
+            ClusterVersion.NEWEST,
             AdmissionSettings.DEFAULT,
             Duration.ofMinutes(1),
             RegisterMemory.DEFAULT,

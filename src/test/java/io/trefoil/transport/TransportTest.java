@@ -15,6 +15,7 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -303,14 +304,14 @@ class TransportTest {
     socket.handler(answer -> answers.add(answer.data()));
     Address to = b.transport.address();
     byte[] packet = PacketCodec.encode(a.envelope(b.id, nack(1)));
-    packet[2]++;
+    packet[2] = ClusterVersion.NEWEST + 1;
 
     join(socket.send(Buffer.buffer(packet).slice(0, 4), to.port(), to.host()));
     join(socket.send(Buffer.buffer(packet), to.port(), to.host()));
-    eventually(() -> b.rejectedCount("version") == 2 && !answers.isEmpty());
+    eventually(() -> b.rejectedCount("newer-version") == 2 && !answers.isEmpty());
     join(socket.close());
 
-    assertEquals(List.of(Buffer.buffer(new byte[] {'T', 'F', PacketCodec.VERSION, 0})), answers);
+    assertEquals(List.of(Buffer.buffer(new byte[] {'T', 'F', ClusterVersion.NEWEST, 0})), answers);
     assertEquals(List.of(), b.received);
   }
 

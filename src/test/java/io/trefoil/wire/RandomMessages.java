@@ -169,6 +169,7 @@ public final class RandomMessages {
   /// The next message with a header of its own.
   public Envelope nextEnvelope(long cluster) {
     return new Envelope(
+        values.clusterVersion(),
         cluster,
         values.node(),
         values.count(1),
@@ -546,7 +547,8 @@ public final class RandomMessages {
               values.member(),
               values.some(5, values::address),
               values.mapBallot(),
-              values.maybe(values::map));
+              values.maybe(values::map),
+              values.clusterVersion());
       case MapMessage.GenesisPromised _ ->
           new MapMessage.GenesisOutbid(values.mapBallot(), values.mapBallot());
       case MapMessage.GenesisOutbid _ ->

@@ -10,6 +10,7 @@ import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.HybridTimestamp;
@@ -347,7 +348,13 @@ public final class RandomValues {
         members,
         voters(ids, 5),
         sets,
-        oneOf(0L, epoch));
+        oneOf(0L, epoch),
+        clusterVersion());
+  }
+
+  /// A cluster version that this build supports.
+  public int clusterVersion() {
+    return oneOf(ClusterVersion.OLDEST, ClusterVersion.NEWEST);
   }
 
   /// What leads from one map to another.
@@ -362,7 +369,15 @@ public final class RandomValues {
       changed.put(below(1_000), set.epoch() > base ? set : set.moving(epoch, set.target()));
     }
     return new MapDelta(
-        bits(), base, epoch, oneOf(3, 5), map.members(), map.council(), changed, oneOf(0L, base));
+        bits(),
+        base,
+        epoch,
+        oneOf(3, 5),
+        map.members(),
+        map.council(),
+        changed,
+        oneOf(0L, base),
+        map.version());
   }
 
   private ReplicaSet replicaSet(List<NodeId> ids, long epoch) {

@@ -21,6 +21,8 @@ final class ClusterText {
           "name",
           "id",
           "epoch",
+          "version",
+          "versionHeldBy",
           "stable",
           "replication",
           "council",

@@ -183,6 +183,10 @@ public enum Rule {
   /// healthy node look as if it had an old disk.
   REFUSE_REPLAYS,
 
+  /// Each packet names the cluster version that its receiver must understand. An older node would
+  /// otherwise read a newer map, and go on with it without the fields that it does not know.
+  MARK_VERSIONS,
+
   /// A node sends its own wall clock to its peers, not its estimate of the cluster's time.
   /// Otherwise nodes would confirm each other's errors for ever.
   TELL_OWN_CLOCK,

@@ -63,6 +63,7 @@ import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import java.time.Duration;
@@ -153,6 +154,12 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   /// The epoch of the map in force; 0 without one. Every packet carries it.
   public long epoch() {
     return map.map(ClusterMap::epoch).orElse(0L);
+  }
+
+  /// The [ClusterVersion] of the map in force; the oldest one without a map. This node may use what
+  /// that version allows.
+  public int version() {
+    return map.isPresent() ? map.get().version() : ClusterVersion.OLDEST;
   }
 
   /// Without a map: the resolved seeds that have not answered recently. With a map: empty.

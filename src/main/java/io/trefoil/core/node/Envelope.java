@@ -1,11 +1,14 @@
 package io.trefoil.core.node;
 
 import io.trefoil.core.clock.ClockReading;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 
 /// A message between nodes, together with the header that every packet has.
 ///
+/// @param version the [ClusterVersion] that the receiver must understand; otherwise it drops the
+///   packet unread
 /// @param cluster the hash of the cluster's name. Packets of another cluster are rejected
 /// @param from the sender
 /// @param run the number of the sender's current run, which rises with each start
@@ -19,6 +22,7 @@ import io.trefoil.core.model.NodeId;
 /// @param clocks the readings from which the receiver estimates the sender's clock
 /// @param message the content
 public record Envelope(
+    int version,
     long cluster,
     NodeId from,
     long run,
@@ -29,7 +33,7 @@ public record Envelope(
     ClockReading clocks,
     Message message) {
 
-  /// An envelope without an origin.
+  /// An envelope of the oldest version, without an origin.
   public Envelope(
       long cluster,
       NodeId from,
@@ -39,6 +43,6 @@ public record Envelope(
       HybridTimestamp at,
       ClockReading clocks,
       Message message) {
-    this(cluster, from, run, 0, to, epoch, at, clocks, message);
+    this(ClusterVersion.OLDEST, cluster, from, run, 0, to, epoch, at, clocks, message);
   }
 }

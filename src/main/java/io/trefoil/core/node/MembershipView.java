@@ -96,7 +96,8 @@ final class MembershipView implements NodeView {
         presence(claim.state()),
         unreachableNanos,
         metadata.isFull(),
-        metadata.responsiveness().isStarting());
+        metadata.responsiveness().isStarting(),
+        metadata.wireVersion());
   }
 
   private static Presence presence(MemberState state) {

@@ -32,6 +32,7 @@ import io.trefoil.core.membership.Swim;
 import io.trefoil.core.membership.protocol.MembershipAlarm;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
@@ -78,9 +79,6 @@ import java.util.Set;
 /// both.
 public final class Node implements Machine<Envelope, Alarm, Write> {
 
-  /// The version of the protocol that this code speaks.
-  public static final int WIRE_VERSION = 12;
-
   private static final String REFUSED =
       "the cluster has refused this node, which is a clone, has an old disk, or has the name of a"
           + " living member. Use another node";
@@ -103,6 +101,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final SlowStart slowStart;
   private final Pacer pacer;
   private final LostBacklogs backlogs;
+  private final boolean marksVersions;
 
   /// The messages that wait for the end of a snapshot's pause. To the other machines, the pause
   /// looks like a slow network.
@@ -131,6 +130,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       Set<Rule> rules,
       long seed) {
     this.recoveredState = recoveredState;
+    this.marksVersions = rules.contains(Rule.MARK_VERSIONS);
     this.cluster = clusterHash(settings.cluster());
     NodeRandom chance = new NodeRandom(seed, recoveredState.id(), recoveredState.run());
     this.start = chance.of("start").nextLong() | 1;
@@ -297,6 +297,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   public Envelope envelope(NodeId to, Message message, Now now) {
     long run = recoveredState.run();
     return new Envelope(
+        versionOf(message),
         cluster,
         id(),
         run,
@@ -306,6 +307,18 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         clock.read(now),
         clock.reading(to, now),
         message);
+  }
+
+  /// The version that the receiver of a message must understand. A proposal of the next map can be
+  /// newer than the map in force. An older node must not read it, because it would drop the fields
+  /// that it does not know, and could then get another map decided (`Rule.MARK_VERSIONS`).
+  private int versionOf(Message message) {
+    if (!marksVersions) {
+      return ClusterVersion.OLDEST;
+    }
+    return message instanceof Message.OfMap(var inner) && inner.proposal().isPresent()
+        ? Math.max(maps.version(), inner.proposal().get().version())
+        : maps.version();
   }
 
   /// How many writes the store holds, as [WriteCounter] counts them. The council uses this number
@@ -444,8 +457,19 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       if (!from.id().equals(self.id())) {
         observe(from, envelope, turn);
       }
-      route(from, envelope.message(), turn);
+      if (!isTooEarly(envelope)) {
+        route(from, envelope.message(), turn);
+      }
     }
+  }
+
+  /// Whether a message must be dropped because this node has not adopted its version yet. The node
+  /// would store or pass on its content as that of the older version. It has already asked for the
+  /// newer map, and the sender repeats the message.
+  private boolean isTooEarly(Envelope envelope) {
+    return envelope.version() > maps.version()
+        && !(envelope.message() instanceof Message.OfMap)
+        && !(envelope.message() instanceof Message.OfMembership);
   }
 
   private void observe(Peer from, Envelope envelope, NodeTurn turn) {

@@ -31,6 +31,7 @@ import java.util.Set;
 /// @param partitions how the ring is divided, if this node founds the cluster
 /// @param replication replicas of each key, if this node founds the cluster
 /// @param virtualNodes number of virtual nodes per unit of weight, if this node founds the cluster
+/// @param maxVersion the newest cluster version that the node understands and the operator allows
 /// @param admission how many operations of clients may be under way
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memory how much is kept in memory for the registers
@@ -51,6 +52,7 @@ public record NodeSettings(
     Partitions partitions,
     int replication,
     int virtualNodes,
+    int maxVersion,
     AdmissionSettings admission,
     Duration idempotency,
     RegisterMemory memory,
@@ -63,7 +65,7 @@ public record NodeSettings(
 
   /// What the node tells other nodes about itself.
   NodeMetadata metadata() {
-    return new NodeMetadata(name, address, zone, weight, http, Node.WIRE_VERSION);
+    return new NodeMetadata(name, address, zone, weight, http, maxVersion);
   }
 
   /// The node as a member of a map.
@@ -86,6 +88,6 @@ public record NodeSettings(
 
   /// The settings of the cluster, if this node founds it.
   GenesisSettings genesis() {
-    return new GenesisSettings(seeds.size(), partitions, replication, virtualNodes);
+    return new GenesisSettings(seeds.size(), partitions, replication, virtualNodes, maxVersion);
   }
 }

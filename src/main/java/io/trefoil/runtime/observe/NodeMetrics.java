@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.node.Node;
@@ -23,6 +24,7 @@ import io.trefoil.transport.message.TransportCounters;
 import io.trefoil.transport.message.TransportCounters.Direction;
 import io.trefoil.transport.message.TransportCounters.Protocol;
 import io.trefoil.transport.message.TransportCounters.SocketKind;
+import io.trefoil.wire.packet.PacketCodec;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -47,6 +49,8 @@ public final class NodeMetrics implements NodeListener {
           "wrong-target",
           "replayed",
           "clone",
+          PacketCodec.NEWER_VERSION,
+          PacketCodec.OLDER_VERSION,
           "foreign-cluster",
           "foreign-map",
           "unsound-map",
@@ -88,6 +92,7 @@ public final class NodeMetrics implements NodeListener {
   private final Map<MemberState, AtomicLong> members = new EnumMap<>(MemberState.class);
   private final Map<WorkKind, AtomicLong> backlog = new EnumMap<>(WorkKind.class);
   private final AtomicLong epoch = new AtomicLong();
+  private final AtomicLong version = new AtomicLong();
   private final AtomicLong lease = new AtomicLong();
   private final AtomicLong damaged = new AtomicLong();
   private final AtomicLong stable = new AtomicLong();
@@ -132,6 +137,7 @@ public final class NodeMetrics implements NodeListener {
             .description("Number of writes that became durable together")
             .register(registry);
     gauge("trefoil.map.epoch", "Epoch of the cluster map in force", epoch);
+    gauge("trefoil.cluster.version", "Version of the cluster; 0 without a cluster map", version);
     gauge("trefoil.lease", "1 if this node has a lease, so that it may serve its replicas", lease);
     gauge(
         "trefoil.partitions.damaged",
@@ -219,6 +225,7 @@ public final class NodeMetrics implements NodeListener {
   /// @param stability the state of the partitions, as far as the node knows
   public void observe(Node node, Stability stability) {
     epoch.set(node.maps().epoch());
+    version.set(node.map().map(ClusterMap::version).orElse(0));
     damaged.set(node.registers().damaged().size());
     copied.set(node.stabilizer().copiedBytes());
     waiting.set(node.registers().waitingOperations());

@@ -15,15 +15,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
 
 /// Describes in timeline messages what every node sees for itself: members, the map, the state of
 /// the replicas. These entries are not reported to peers, or each would be there once for every
 /// node.
 final class ClusterChronicle {
 
+  private static final Logger LOG = Logger.getLogger(ClusterChronicle.class);
+
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
   private Map<NodeId, MapMember> known = Map.of();
+  private int version = Integer.MAX_VALUE;
   private Optional<Phase> told = Optional.empty();
 
   /// From good to bad.
@@ -86,6 +90,21 @@ final class ClusterChronicle {
             .ifPresent(text -> note("status", severity, member.name(), text));
       }
     }
+  }
+
+  /// Tells when the cluster's version rises, also in the log. A node of an earlier release cannot
+  /// tell the others that it has refused its data folder, so the advice is given in advance.
+  void versionAdopted(int adopted) {
+    if (adopted > version) {
+      String message =
+          ("The cluster's version has risen from %d to %d. Nodes of earlier releases are refused from"
+                  + " now on: upgrade such a node before you start it.")
+              .formatted(version, adopted);
+      LOG.info(message);
+      timeline.accept(
+          new TimelineEntry(millis.getAsLong(), "version", Severity.INFO, message, Map.of()));
+    }
+    version = adopted;
   }
 
   private static Optional<String> change(Optional<MapMember> before, MapMember member) {

@@ -258,6 +258,7 @@ public final class ClusterReports implements NodeListener {
     if (map.epoch() != epoch) {
       epoch = map.epoch();
       common.mapAdopted(map.members());
+      common.versionAdopted(map.version());
       progress.mapAdopted(map.members(), map.replicaSets(), now().nanos());
     }
   }

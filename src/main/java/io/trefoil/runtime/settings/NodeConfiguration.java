@@ -75,6 +75,7 @@ public record NodeConfiguration(
         node.partitions(),
         node.replication(),
         node.virtualNodes(),
+        node.maxVersion(),
         node.admission(),
         node.idempotency(),
         node.memory(),

@@ -6,6 +6,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.ring.Partitions;
@@ -85,6 +86,7 @@ public final class SettingsReader {
         partitions(),
         replication(),
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
+        Math.min(settings.cluster().maxVersion().orElse(Integer.MAX_VALUE), ClusterVersion.NEWEST),
         admission(memory),
         remembered(settings.idempotencyTime()),
         memory.registers(),

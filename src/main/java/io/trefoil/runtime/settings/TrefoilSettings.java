@@ -4,6 +4,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithParentName;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.packet.PeerCipher;
 import io.vertx.core.http.ClientAuth;
@@ -177,6 +178,12 @@ public interface TrefoilSettings {
     /// cluster.
     @WithDefault("3")
     int replication();
+
+    /// Keeps the cluster's version from rising above this number, so that nodes can still go back
+    /// to the earlier release. One member with this setting is enough. It never lowers the version.
+    /// If not set: the version rises when the last member is upgraded.
+    @Bounds(min = "" + ClusterVersion.OLDEST)
+    OptionalInt maxVersion();
   }
 
   /// The connection to other nodes.

@@ -18,7 +18,10 @@ import java.util.function.Predicate;
 ///
 /// @param name the cluster's name, as configured
 /// @param id the cluster's id, 16 hexadecimal digits; empty while no map is known
-/// @param epoch the cluster map's version; 0 while none is known
+/// @param epoch the number of the cluster map; 0 while none is known
+/// @param version the cluster's version; 0 while no map is known
+/// @param versionHeldBy the names of the members that keep the version from rising: they run an
+///   earlier release, have `trefoil.cluster.max-version`, or are away
 /// @param stable whether every partition is fully replicated, no node has a surplus replica, and
 ///   none is starting; false while no map is known
 /// @param replication how many replicas each key should have; 0 while no map is known
@@ -49,6 +52,8 @@ public record ClusterView(
     String name,
     Optional<String> id,
     long epoch,
+    int version,
+    List<String> versionHeldBy,
     boolean stable,
     int replication,
     List<NodeId> council,
@@ -160,7 +165,7 @@ public record ClusterView(
   /// @param http `host:port` where clients reach it; empty if unknown
   /// @param peer `host:port` where peers reach it
   /// @param zone its failure domain; empty if none was named
-  /// @param protocolVersion the highest protocol version it speaks; 0 if unknown
+  /// @param protocolVersion the newest cluster version that it allows; 0 if unknown
   /// @param replicas how many partitions need a replica on it: it serves them, or they wait for it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
   /// @param bytes about how many bytes these keys and values take; empty while unknown

@@ -6,7 +6,9 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.MemberState;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.report.BlockedPeer;
@@ -150,6 +152,8 @@ public final class ClusterViewBuilder {
         cluster,
         map.map(ClusterMap::clusterIdText),
         map.map(ClusterMap::epoch).orElse(0L),
+        map.map(ClusterMap::version).orElse(0),
+        map.map(this::versionHolders).orElse(List.of()),
         map.map(known -> health.isStableIn(known.epoch()) && starting.isEmpty()).orElse(false),
         map.map(ClusterMap::replication).orElse(0),
         map.map(ClusterMap::council).orElse(List.of()),
@@ -175,6 +179,20 @@ public final class ClusterViewBuilder {
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
             .toList());
+  }
+
+  /// Nobody holds the version back if it is the newest one that this build or any member knows.
+  private List<String> versionHolders(ClusterMap known) {
+    Predicate<NodeId> allowsRise =
+        node -> isAlive(node) && claims.get(node).metadata().wireVersion() > known.version();
+    boolean couldRise =
+        ClusterVersion.NEWEST > known.version() || claims.keySet().stream().anyMatch(allowsRise);
+    return known.members().stream()
+        .filter(member -> couldRise && member.status() != MemberStatus.LOST)
+        .filter(member -> !allowsRise.test(member.id()))
+        .map(MapMember::name)
+        .sorted()
+        .toList();
   }
 
   private boolean isDead(NodeId node) {

@@ -4,6 +4,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.simulation.hardware.LinkQuality;
 import io.trefoil.simulation.world.Fault;
+import io.trefoil.simulation.world.Host.Release;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,9 @@ public enum FaultKind {
   MOVE,
   /// Two processes are killed and started again at each other's addresses.
   SWAP,
-  /// A process is replaced by one of the next release, and later by one of this release again.
-  /// Meanwhile the cluster is mixed.
-  UPGRADE,
+  /// A process is replaced by one of the earlier release, and later by one of this release again.
+  /// It is refused meanwhile if the cluster's version has risen.
+  DOWNGRADE,
   /// A process is paused and resumed.
   PAUSE,
   /// A machine is suspended and resumed: its monotonic clock stands still meanwhile.
@@ -107,7 +108,8 @@ public enum FaultKind {
       case ROLLBACK -> episode(new Fault.Copy(host), new Fault.Restore(host));
       case MOVE -> new Episode(List.of(new Fault.Move(host)), List.of());
       case SWAP -> new Episode(List.of(new Fault.Swap(host, other)), List.of());
-      case UPGRADE -> episode(new Fault.Upgrade(host), new Fault.Downgrade(host));
+      case DOWNGRADE ->
+          episode(new Fault.Install(host, Release.EARLIER), new Fault.Install(host, Release.THIS));
       case PAUSE -> episode(new Fault.Pause(host), new Fault.Resume(host));
       case SUSPEND -> episode(new Fault.Suspend(host), new Fault.Resume(host));
       case SPLIT -> episode(new Fault.Split(List.of(side(random, hosts))), new Fault.Reconnect());

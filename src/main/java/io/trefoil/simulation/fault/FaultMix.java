@@ -99,11 +99,13 @@ public enum FaultMix {
       FaultKind.ONE_WAY,
       FaultKind.PAUSE,
       FaultKind.CRASH),
-  /// Nodes are of this release or the next, and crash and restart.
+  /// Nodes go back to the earlier release for a while, and crash and restart.
   UPGRADES(
-      Duration.ofSeconds(2),
-      FaultKind.UPGRADE,
-      FaultKind.UPGRADE,
+      Duration.ofSeconds(4),
+      FaultKind.DOWNGRADE,
+      FaultKind.DOWNGRADE,
+      FaultKind.BAD_LINK,
+      FaultKind.SLOW_DISK,
       FaultKind.CRASH,
       FaultKind.JOIN,
       FaultKind.STOP,
@@ -140,7 +142,7 @@ public enum FaultMix {
       FaultKind.SLOW_DISK,
       FaultKind.FAILING_DISK),
   /// The same, and nodes change their addresses, links flap, disks lose parts of their content,
-  /// forgers send false messages, the number of replicas changes, and some nodes are of the next
+  /// forgers send false messages, the number of replicas changes, and nodes go back to the earlier
   /// release.
   MAYHEM(
       Duration.ofSeconds(2),
@@ -160,7 +162,7 @@ public enum FaultMix {
       FaultKind.SWAP,
       FaultKind.REPLICATE,
       FaultKind.REPLICATE,
-      FaultKind.UPGRADE,
+      FaultKind.DOWNGRADE,
       FaultKind.JOIN,
       FaultKind.DRAIN,
       FaultKind.LEAVE,

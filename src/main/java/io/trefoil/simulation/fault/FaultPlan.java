@@ -1,6 +1,7 @@
 package io.trefoil.simulation.fault;
 
 import io.trefoil.simulation.world.Fault;
+import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,18 @@ public record FaultPlan(List<Timed> faults) {
           add(faults, at, end, faultKind.draw(random, hosts));
         }
       }
+    }
+    faults.sort(Comparator.comparingLong(Timed::nanos));
+    return new FaultPlan(List.copyOf(faults));
+  }
+
+  /// Draws an upgrade of all hosts. It ends within the first half of the run, so that the cluster's
+  /// version often rises while the faults of another plan go on.
+  public static FaultPlan upgrade(RandomGenerator random, int hosts, Duration duration) {
+    long end = random.nextLong(1, duration.toNanos() / 2);
+    var faults = new ArrayList<Timed>();
+    for (int host = 0; host < hosts; host++) {
+      faults.add(new Timed(random.nextLong(end), new Fault.Install(host, Host.Release.THIS)));
     }
     faults.sort(Comparator.comparingLong(Timed::nanos));
     return new FaultPlan(List.copyOf(faults));

@@ -10,6 +10,7 @@ import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
@@ -117,7 +118,7 @@ public record Forger(String cluster, Peer member, String name, long run) {
   }
 
   private NodeMetadata metadata(Address address) {
-    return new NodeMetadata(name, address, "", 1, "", Node.WIRE_VERSION);
+    return new NodeMetadata(name, address, "", 1, "", ClusterVersion.NEWEST);
   }
 
   private Envelope envelope(Message message) {

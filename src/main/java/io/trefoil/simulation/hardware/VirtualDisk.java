@@ -1,6 +1,8 @@
 package io.trefoil.simulation.hardware;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapWrite;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
@@ -34,6 +36,7 @@ public final class VirtualDisk {
   private DiskImage durable = new DiskImage();
   private DiskImage latest = new DiskImage();
   private long runs;
+  private int version = ClusterVersion.OLDEST;
 
   /// An empty directory.
   ///
@@ -50,6 +53,7 @@ public final class VirtualDisk {
     copy.unreadable.addAll(unreadable);
     copy.damaged.addAll(damaged);
     copy.runs = runs;
+    copy.version = version;
     return copy;
   }
 
@@ -61,6 +65,11 @@ public final class VirtualDisk {
   /// How often a process started on it.
   public long runs() {
     return runs;
+  }
+
+  /// The cluster version that a release must understand to start on it.
+  public int version() {
+    return version;
   }
 
   /// How many of its durable writes count.
@@ -160,6 +169,9 @@ public final class VirtualDisk {
 
   /// Adds a write, which [#sync] makes durable. An erased partition is readable again.
   public void write(Write write) {
+    if (write instanceof Write.OfMap(MapWrite ofMap)) {
+      version = Math.max(version, ofMap.version());
+    }
     pending.add(write);
     latest.write(write);
     if (write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased))) {

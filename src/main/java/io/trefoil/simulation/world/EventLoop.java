@@ -48,7 +48,7 @@ final class EventLoop {
   long events;
   private final WorldSettings settings;
   private final EventQueue queue = new EventQueue();
-  private final NextRelease nextRelease = new NextRelease();
+  private final VirtualWire wire = new VirtualWire(this::violated);
 
   /// How many messages have not gone through the wire format since the last one that has.
   private int unencoded;
@@ -192,7 +192,7 @@ final class EventLoop {
   private void execute(ScheduledEvent event) {
     switch (event) {
       case ScheduledEvent.Arrival(Host to, Peer from, Envelope envelope) ->
-          arrive(to, from, envelope);
+          received(to, envelope).ifPresent(heard -> arrive(to, from, heard));
       case Timer timer -> fire(timer);
       case Completion completion -> complete(completion);
       case ScheduledEvent.Resolution(Host host, int boot) -> resolve(host, boot);
@@ -327,28 +327,19 @@ final class EventLoop {
     int bytes = size.applyAsInt(message);
     int copies = network.carry(host.number(), receiver.number(), bytes, delays);
     var from = new Peer(message.from(), host.address());
-    if (copies > 0) {
-      Envelope heard = received(host, receiver, message);
-      for (int copy = 0; copy < copies; copy++) {
-        queue.add(now + delays[copy], new ScheduledEvent.Arrival(receiver, from, heard));
-      }
+    for (int copy = 0; copy < copies; copy++) {
+      queue.add(now + delays[copy], new ScheduledEvent.Arrival(receiver, from, message));
     }
   }
 
-  /// The message as the receiver decodes it. All messages of a newer release to an older one go
-  /// through the wire format, and a sample of the others.
-  private Envelope received(Host host, Host receiver, Envelope message) {
-    boolean isNewer = host.release != receiver.release && host.release != Release.THIS;
-    unencoded++;
-    if (!isNewer && unencoded < SAMPLED) {
-      return message;
+  /// The message as the receiver decodes it; empty if it drops it. All messages to the earlier
+  /// release go through the wire format, and a sample of the others.
+  private Optional<Envelope> received(Host receiver, Envelope message) {
+    if (receiver.release != Release.EARLIER && ++unencoded < SAMPLED) {
+      return Optional.of(message);
     }
     unencoded = 0;
-    Optional<Envelope> heard = nextRelease.received(message);
-    if (heard.isEmpty()) {
-      violated("what a node says is understood", receiver + " from " + host + ": " + message);
-    }
-    return heard.orElse(message);
+    return wire.received(message, receiver.release);
   }
 
   private void wake(Host host, Alarm alarm, Duration after) {

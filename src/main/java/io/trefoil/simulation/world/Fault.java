@@ -39,12 +39,9 @@ public sealed interface Fault {
   /// Two processes are killed and started at each other's addresses.
   record Swap(int host, int other) implements Fault {}
 
-  /// A process is killed and started as one of the next release, whose packets contain fields that
-  /// this release does not know.
-  record Upgrade(int host) implements Fault {}
-
-  /// A process is killed and started as one of this release.
-  record Downgrade(int host) implements Fault {}
+  /// A process is killed and started as one of another release. That release does not start on a
+  /// disk that is too new for it.
+  record Install(int host, Host.Release release) implements Fault {}
 
   /// A process is paused as by SIGSTOP: packets queue up, alarms are missed.
   record Pause(int host) implements Fault {}
@@ -71,7 +68,8 @@ public sealed interface Fault {
   record Reconnect() implements Fault {}
 
   /// Ends all faults: the network is as at the beginning, paused processes continue, dead ones
-  /// start, clocks are correct, and disks and processors have their normal speed.
+  /// start, all run this release, clocks are correct, and disks and processors have their normal
+  /// speed.
   record Heal() implements Fault {}
 
   /// A wall clock is set forward or back.

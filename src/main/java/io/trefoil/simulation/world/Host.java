@@ -6,6 +6,7 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
@@ -92,12 +93,22 @@ public final class Host {
     DOWN
   }
 
-  /// The release of Trefoil that runs on a host.
-  enum Release {
-    /// The simulated one.
-    THIS,
-    /// The one after it: [NextRelease].
-    NEXT
+  /// The release of Trefoil that runs on a host. All are today's code, with different limits.
+  public enum Release {
+    /// The release before. It drops newer packets and fields, and refuses a newer disk.
+    EARLIER(ClusterVersion.OLDEST, ClusterVersion.OLDEST),
+    /// This release, with the setting that holds the cluster's version.
+    HOLDING(ClusterVersion.NEWEST, ClusterVersion.OLDEST),
+    /// This release.
+    THIS(ClusterVersion.NEWEST, ClusterVersion.NEWEST);
+
+    final int understands;
+    final int allows;
+
+    Release(int understands, int allows) {
+      this.understands = understands;
+      this.allows = allows;
+    }
   }
 
   /// The host's number, from 0.

@@ -234,7 +234,7 @@ public final class World {
   }
 
   private void launch(Host host) {
-    if (host.status != Status.DOWN) {
+    if (host.status != Status.DOWN || host.disk.version() > host.release.understands) {
       return;
     }
     if (host.disk.isVoid()) {
@@ -258,6 +258,11 @@ public final class World {
     host.seeds = Optional.of(seeds.stream().map(hosts::get).toList());
   }
 
+  /// Chooses the release that a host runs, from its next start.
+  public void setRelease(Host host, Release release) {
+    host.release = release;
+  }
+
   /// Applies a fault now.
   public void apply(Fault fault) {
     switch (fault) {
@@ -274,8 +279,7 @@ public final class World {
       case Fault.Clone(int host, int original) -> cloneTo(hosts.get(host), hosts.get(original));
       case Fault.Move(int host) -> move(hosts.get(host));
       case Fault.Swap(int host, int other) -> swap(hosts.get(host), hosts.get(other));
-      case Fault.Upgrade(int host) -> restartAs(Release.NEXT, hosts.get(host));
-      case Fault.Downgrade(int host) -> restartAs(Release.THIS, hosts.get(host));
+      case Fault.Install(int host, Release release) -> restartAs(release, hosts.get(host));
       case Fault.Pause(int host) -> pause(hosts.get(host));
       case Fault.Suspend(int host) -> suspend(hosts.get(host));
       case Fault.Resume(int host) -> eventLoop.resume(hosts.get(host));
@@ -447,9 +451,10 @@ public final class World {
       if (!host.space.equals(Host.ROOMY)) {
         fill(host, Host.ROOMY);
       }
-      if (host.stopping) {
+      if (host.stopping || host.release != Release.THIS) {
         eventLoop.crash(host);
       }
+      host.release = Release.THIS;
       eventLoop.resume(host);
       eventLoop.skew(host, 0);
       host.clock().correct();

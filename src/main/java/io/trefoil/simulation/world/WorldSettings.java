@@ -235,6 +235,7 @@ public record WorldSettings(
         partitions,
         replication,
         virtualNodes,
+        host.release.allows,
         AdmissionSettings.DEFAULT,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),

@@ -227,6 +227,9 @@ public final class RocksStore implements Store {
           database.write(batch, false);
           batch.clear();
         }
+        if (write instanceof Write.OfMap(MapWrite ofMap)) {
+          directory.raiseVersion(ofMap.version());
+        }
         put(batch, write);
         writes.add(write);
       }

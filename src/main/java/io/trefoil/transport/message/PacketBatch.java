@@ -34,9 +34,10 @@ public final class PacketBatch {
     return bytes;
   }
 
-  /// Whether this batch goes to the same node as the message.
+  /// Whether this batch goes to the same node as the message, in the same version.
   public boolean isFor(OutgoingMessage message) {
-    return last.to().equals(message.to());
+    return last.to().equals(message.to())
+        && last.envelope().version() == message.envelope().version();
   }
 
   /// Encodes the batch as one packet for a datagram.

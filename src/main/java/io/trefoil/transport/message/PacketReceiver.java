@@ -78,7 +78,7 @@ public final class PacketReceiver {
   ///
   /// @param host the host that it came from
   public void reject(String reason, String host) {
-    if (PacketOpener.isKeyMismatch(reason) || reason.equals(PacketCodec.OTHER_VERSION)) {
+    if (PacketOpener.isKeyMismatch(reason) || PacketCodec.isVersionMismatch(reason)) {
       mismatchLog.add(reason, host, System.nanoTime());
     }
     reject(reason);

@@ -1,5 +1,6 @@
 package io.trefoil.transport.message;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.wire.packet.PacketCodec;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Logs that packets come from nodes with other keys or another protocol version, so that an
+/// Logs that packets come from nodes with other keys or another cluster version, so that an
 /// operator notices: at the first such packet, then once a minute at most.
 public final class PeerMismatchLog {
 
@@ -52,12 +53,15 @@ public final class PeerMismatchLog {
 
   private String message() {
     String senders = hosts + (hosts.size() < HOSTS ? "" : " and perhaps others");
-    if (counts.containsKey(PacketCodec.OTHER_VERSION)) {
-      return "Packets of peers were rejected because their release has another protocol version,"
-          + " from "
-          + senders
-          + "; such nodes cannot form one cluster, so stop all nodes, and start them with the"
-          + " newer release on their data folders";
+    if (counts.containsKey(PacketCodec.NEWER_VERSION)) {
+      return ("This node is refused, because its release is too old: the nodes at %s use a cluster"
+              + " version above %d. Upgrade this node")
+          .formatted(senders, ClusterVersion.NEWEST);
+    }
+    if (counts.containsKey(PacketCodec.OLDER_VERSION)) {
+      return ("The nodes at %s are refused, because their release is too old for the cluster's"
+              + " version. Upgrade them to this node's release, and they join again")
+          .formatted(senders);
     }
     return "Packets of peers were rejected because their keys differ: "
         + counts

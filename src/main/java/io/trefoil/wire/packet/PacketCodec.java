@@ -3,8 +3,8 @@ package io.trefoil.wire.packet;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.Envelope;
-import io.trefoil.core.node.Node;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.ProtoReader;
 import io.trefoil.wire.codec.ProtoWriter;
@@ -24,11 +24,12 @@ import java.util.function.Consumer;
 /// alone, so that a cluster can be upgraded node by node.
 public final class PacketCodec {
 
-  /// The protocol version that is written and read.
-  public static final int VERSION = Node.WIRE_VERSION;
+  /// The reason for rejecting a packet whose [ClusterVersion] is too new for this build.
+  public static final String NEWER_VERSION = "newer-version";
 
-  /// The reason for which a packet of another version is rejected.
-  public static final String OTHER_VERSION = "version";
+  /// The reason for rejecting a packet of a node that is too old: its version is older than this
+  /// build can use, or it has [refused][#refusalOf] a packet of this node.
+  public static final String OLDER_VERSION = "older-version";
 
   /// How many bytes of a packet are not messages, at most. This always includes the bytes for
   /// encryption, so that encryption does not change which messages share a packet.
@@ -45,11 +46,17 @@ public final class PacketCodec {
 
   private PacketCodec() {}
 
+  /// Whether a packet was rejected for its version.
+  public static boolean isVersionMismatch(String reason) {
+    return reason.equals(NEWER_VERSION) || reason.equals(OLDER_VERSION);
+  }
+
   /// The answer to a datagram of another version: only the beginning of a packet, so that its
   /// sender learns of the difference, too. Empty if the datagram is such an answer itself.
   public static Optional<byte[]> refusalOf(int datagramBytes) {
     return datagramBytes > FRAME_BYTES
-        ? Optional.of(new byte[] {MAGIC_1, MAGIC_2, VERSION, EncryptionHeader.UNENCRYPTED})
+        ? Optional.of(
+            new byte[] {MAGIC_1, MAGIC_2, ClusterVersion.NEWEST, EncryptionHeader.UNENCRYPTED})
         : Optional.empty();
   }
 
@@ -64,13 +71,14 @@ public final class PacketCodec {
   /// @param packetEncryptor encrypts the packet
   public static byte[] encode(
       PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
-    return write(0, packetEncryptor, header::encode, messages);
+    return write(0, packetEncryptor, header.version(), header::encode, messages);
   }
 
   /// Encodes a packet for a stream, with its length first.
   public static byte[] encodeForStream(
       PacketEncryptor packetEncryptor, PacketHeader header, List<EncodedMessage> messages) {
-    return withLength(write(LENGTH_BYTES, packetEncryptor, header::encode, messages));
+    return withLength(
+        write(LENGTH_BYTES, packetEncryptor, header.version(), header::encode, messages));
   }
 
   /// Encodes the first packet of a stream, with its length first.
@@ -86,13 +94,14 @@ public final class PacketCodec {
           out.generated(hello);
           out.end(message);
         };
-    return withLength(write(LENGTH_BYTES, packetEncryptor, head, List.of()));
+    return withLength(write(LENGTH_BYTES, packetEncryptor, header.version(), head, List.of()));
   }
 
   /// @param head writes the fields before the messages
   private static byte[] write(
       int offset,
       PacketEncryptor packetEncryptor,
+      int version,
       Consumer<ProtoWriter> head,
       List<EncodedMessage> messages) {
     ProtoWriter.Measured fields = ProtoWriter.measure(head);
@@ -107,7 +116,7 @@ public final class PacketCodec {
     var bytes = new byte[offset + frame + size + tail];
     bytes[offset] = MAGIC_1;
     bytes[offset + 1] = MAGIC_2;
-    bytes[offset + 2] = VERSION;
+    bytes[offset + 2] = (byte) version;
     bytes[offset + 3] = kind;
     int next = fields.writeTo(bytes, offset + frame);
     for (EncodedMessage message : messages) {
@@ -130,26 +139,32 @@ public final class PacketCodec {
   /// @param packetOpener decrypts the packet
   public static DecodedPacket decode(byte[] bytes, long cluster, PacketOpener packetOpener) {
     try {
-      checkFrame(bytes);
+      int version = checkFrame(bytes);
       PacketOpener.Opened opened = packetOpener.open(bytes);
       unless(opened.size() <= WireLimits.MAP_PACKET_BYTES, "too-large");
-      return ProtoReader.decode(opened.bytes(), opened.from(), in -> decode(in, cluster, opened));
+      return ProtoReader.decode(
+          opened.bytes(), opened.from(), in -> decode(in, version, cluster, opened));
     } catch (UndecodableException e) {
       return new DecodedPacket.Rejected(e.getMessage());
     }
   }
 
-  private static void checkFrame(byte[] bytes) throws UndecodableException {
+  /// @return the packet's version
+  private static int checkFrame(byte[] bytes) throws UndecodableException {
     unless(bytes.length >= FRAME_BYTES, "short");
     unless(bytes[0] == MAGIC_1 && bytes[1] == MAGIC_2, "magic");
-    unless(bytes[2] == VERSION, OTHER_VERSION);
+    int version = Byte.toUnsignedInt(bytes[2]);
+    unless(version <= ClusterVersion.NEWEST, NEWER_VERSION);
+    unless(version >= ClusterVersion.OLDEST && bytes.length > FRAME_BYTES, OLDER_VERSION);
     unless(bytes.length <= WireLimits.ENCRYPTED_PACKET_BYTES, "too-large");
+    return version;
   }
 
-  private static DecodedPacket decode(ProtoReader in, long cluster, PacketOpener.Opened opened)
+  private static DecodedPacket decode(
+      ProtoReader in, int version, long cluster, PacketOpener.Opened opened)
       throws UndecodableException {
     PacketHeader header =
-        PacketHeader.decode(in.message(PacketProto.Packet.HEADER_FIELD_NUMBER), cluster);
+        PacketHeader.decode(in.message(PacketProto.Packet.HEADER_FIELD_NUMBER), version, cluster);
     unless(opened.isOf(header), ProtoReader.MALFORMED);
     Optional<Address> hello =
         in.optional(

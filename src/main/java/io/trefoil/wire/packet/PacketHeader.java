@@ -3,6 +3,7 @@ package io.trefoil.wire.packet;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.clock.ClockReading;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Envelope;
@@ -16,6 +17,7 @@ import io.trefoil.wire.proto.PacketProto.Header;
 
 /// The header of a packet, which applies to all its messages.
 ///
+/// @param version as in [Envelope]
 /// @param cluster a hash of the cluster's name
 /// @param from the sender
 /// @param run the sender's boot counter
@@ -25,6 +27,7 @@ import io.trefoil.wire.proto.PacketProto.Header;
 /// @param at the sender's hybrid time
 /// @param clocks the sender's clocks
 public record PacketHeader(
+    int version,
     long cluster,
     NodeId from,
     long run,
@@ -37,12 +40,21 @@ public record PacketHeader(
   /// The header of a packet that only names its sender.
   public static PacketHeader of(long cluster, NodeId from, long run) {
     return new PacketHeader(
-        cluster, from, run, 0, NodeId.NONE, 0, HybridTimestamp.ZERO, ClockReading.NONE);
+        ClusterVersion.OLDEST,
+        cluster,
+        from,
+        run,
+        0,
+        NodeId.NONE,
+        0,
+        HybridTimestamp.ZERO,
+        ClockReading.NONE);
   }
 
   /// The header of a packet with this message.
   public static PacketHeader of(Envelope envelope) {
     return new PacketHeader(
+        envelope.version(),
         envelope.cluster(),
         envelope.from(),
         envelope.run(),
@@ -55,7 +67,7 @@ public record PacketHeader(
 
   /// A message from a packet with this header.
   public Envelope envelope(Message message) {
-    return new Envelope(cluster, from, run, origin, to, epoch, at, clocks, message);
+    return new Envelope(version, cluster, from, run, origin, to, epoch, at, clocks, message);
   }
 
   /// Encodes the header as the first field of a packet.
@@ -76,8 +88,10 @@ public record PacketHeader(
     out.end(message);
   }
 
+  /// @param version the version in the packet's frame
   /// @param cluster the hash of this cluster's name
-  static PacketHeader decode(ProtoReader in, long cluster) throws UndecodableException {
+  static PacketHeader decode(ProtoReader in, int version, long cluster)
+      throws UndecodableException {
     unless(in.fixed64(Header.CLUSTER_FIELD_NUMBER) == cluster, "foreign-cluster");
     NodeId from = ModelCodec.node(in.fixed64(Header.SENDER_FIELD_NUMBER));
     long run = ModelCodec.run(in.varint(Header.RUN_FIELD_NUMBER));
@@ -92,6 +106,6 @@ public record PacketHeader(
             in.varint(Header.ECHO_NANOS_FIELD_NUMBER),
             in.varint(Header.AGREED_MILLIS_FIELD_NUMBER));
     int origin = in.fixed32(Header.ORIGIN_FIELD_NUMBER);
-    return new PacketHeader(cluster, from, run, origin, to, epoch, at, clocks);
+    return new PacketHeader(version, cluster, from, run, origin, to, epoch, at, clocks);
   }
 }

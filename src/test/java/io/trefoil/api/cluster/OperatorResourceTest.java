@@ -73,6 +73,8 @@ class OperatorResourceTest extends ApiTest {
         view.name(),
         view.id(),
         view.epoch(),
+        view.version(),
+        view.versionHeldBy(),
         view.stable(),
         view.replication(),
         view.council(),

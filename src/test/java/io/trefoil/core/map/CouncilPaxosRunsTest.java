@@ -22,6 +22,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
@@ -129,7 +130,9 @@ final class CouncilPaxosRunsTest {
     Run(long seed, int size, Set<Rule> rules) {
       random = new SplittableRandom(seed);
       this.rules = rules;
-      map = new GenesisSettings(5, new Partitions(1), 3, 4).found(9, MEMBERS.subList(0, size));
+      map =
+          new GenesisSettings(5, new Partitions(1), 3, 4, ClusterVersion.OLDEST)
+              .found(9, MEMBERS.subList(0, size));
       map.council().stream().sorted().forEach(id -> seats.add(new Seat(id)));
       seats.forEach(Seat::start);
     }

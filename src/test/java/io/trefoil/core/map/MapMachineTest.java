@@ -51,6 +51,7 @@ import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
@@ -80,7 +81,8 @@ final class MapMachineTest {
   /// The seeds of a [#follower].
   private static final List<Address> THEIR_SEEDS = List.of(EARLIER.address(), SELF.address());
 
-  private static final GenesisSettings FOUNDING = new GenesisSettings(2, new Partitions(4), 3, 2);
+  private static final GenesisSettings FOUNDING =
+      new GenesisSettings(2, new Partitions(4), 3, 2, ClusterVersion.OLDEST);
   private static final ClusterMap MAP = FOUNDING.found(77, List.of(SELF, OTHER));
   private static final MapBallot FIRST = new MapBallot(1, SELF.id());
   private static final MapBallot THEIRS = new MapBallot(5, OTHER.id());
@@ -421,7 +423,8 @@ final class MapMachineTest {
   void aDeltaOfPartitionsThatThereAreNotIsNothing() {
     ClusterMap second = moving(MAP, 3);
     var changed = new TreeMap<>(Map.of(4_096, second.replicaSet(3)));
-    var delta = new MapDelta(77, 1, 2, 3, MAP.members(), MAP.council(), changed, 0);
+    var delta =
+        new MapDelta(77, 1, 2, 3, MAP.members(), MAP.council(), changed, 0, ClusterVersion.OLDEST);
     assertEquals(Optional.empty(), delta.applied(MAP));
     assertEquals(Optional.empty(), MapDelta.between(1, second).orElseThrow().applied(second));
   }
@@ -500,7 +503,8 @@ final class MapMachineTest {
 
   private static GenesisPromised unmappedAnswer(
       MapBallot ballot, MapMember by, List<Address> seeds) {
-    return new GenesisPromised(ballot, by, seeds, MapBallot.ZERO, Optional.empty());
+    return new GenesisPromised(
+        ballot, by, seeds, MapBallot.ZERO, Optional.empty(), ClusterVersion.OLDEST);
   }
 
   /// The map that follows, in which one partition has begun to move.

@@ -22,6 +22,7 @@ import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
@@ -129,7 +130,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
 
     @Override
     protected MapMachine boot() {
-      var genesis = new GenesisSettings(seedAddresses.size(), new Partitions(8), 3, 4);
+      var genesis =
+          new GenesisSettings(seedAddresses.size(), new Partitions(8), 3, 4, ClusterVersion.OLDEST);
       return new MapMachine(
           member(), genesis, policy, persistedVotes, map, this, rules, random.split());
     }

@@ -21,6 +21,7 @@ import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
@@ -66,7 +67,8 @@ final class SteadyStateCost implements NodeView {
     steward =
         new MapMachine(
             map.member(map.council().getFirst()).orElseThrow(),
-            new GenesisSettings(3, map.partitions(), map.replication(), map.virtualNodes()),
+            new GenesisSettings(
+                3, map.partitions(), map.replication(), map.virtualNodes(), ClusterVersion.OLDEST),
             MapPolicy.DEFAULT,
             PersistedVotes.NONE,
             Optional.of(map),
@@ -88,7 +90,8 @@ final class SteadyStateCost implements NodeView {
   /// A steward has run for a while, so Java has compiled its round.
   private static void warmUp() {
     var nodes = IntStream.rangeClosed(1, 10).mapToObj(SteadyStateCost::member).toList();
-    var map = new GenesisSettings(3, new Partitions(16), 3, 8).found(1, nodes);
+    var map =
+        new GenesisSettings(3, new Partitions(16), 3, 8, ClusterVersion.OLDEST).found(1, nodes);
     var dead = new Liveness(map.members().getLast(), Presence.DEAD, 0, false);
     for (int i = 0; i < WARM_UP_CLUSTERS; i++) {
       new SteadyStateCost(map, i % 2 == 0 ? Optional.of(dead) : Optional.empty()).measure();
@@ -98,7 +101,12 @@ final class SteadyStateCost implements NodeView {
   private static void measure(int members, int partitions) {
     var nodes = IntStream.rangeClosed(1, members + 1).mapToObj(SteadyStateCost::member).toList();
     var settings =
-        new GenesisSettings(3, new Partitions(partitions), 3, ClusterMap.DEFAULT_VIRTUAL_NODES);
+        new GenesisSettings(
+            3,
+            new Partitions(partitions),
+            3,
+            ClusterMap.DEFAULT_VIRTUAL_NODES,
+            ClusterVersion.OLDEST);
     var map = settings.found(1, nodes.subList(0, members));
     var dead = new Liveness(map.members().getLast(), Presence.DEAD, 1_000_000_000, false);
     var joiner = new Liveness(nodes.getLast(), Presence.ALIVE, 0, false);

@@ -1,6 +1,7 @@
 package io.trefoil.runtime.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.protocol.MapMember;
@@ -79,6 +80,13 @@ class ChroniclesTest {
             "b has joined, and holds its share.",
             "a is being decommissioned."),
         told);
+  }
+
+  @Test
+  void onlyARiseOfTheVersionIsTold() {
+    List.of(12, 12, 13, 13).forEach(cluster::versionAdopted);
+    assertEquals(1, told.size());
+    assertTrue(told.getFirst().contains("has risen from 12 to 13"), told::toString);
   }
 
   @Test

@@ -35,6 +35,7 @@ public record DeclaredSetting(String key, Method method) {
           "cluster.name",
           "cluster.seeds",
           "cluster.replication",
+          "cluster.max-version",
           "health-port",
           "peer.host",
           "peer.port",

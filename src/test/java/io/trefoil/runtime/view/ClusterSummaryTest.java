@@ -343,6 +343,8 @@ class ClusterSummaryTest {
             "c",
             Optional.of("1"),
             1,
+            13,
+            List.of(),
             partitions.moving() == 0,
             3,
             List.of(),

@@ -12,6 +12,7 @@ import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
@@ -30,6 +31,7 @@ import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,8 @@ class ClusterViewTest {
             "orchard",
             Optional.empty(),
             0,
+            0,
+            List.of(),
             false,
             0,
             List.of(),
@@ -251,6 +255,23 @@ class ClusterViewTest {
     return replicas.stream().sorted((x, y) -> x.id().compareTo(y.id())).toList();
   }
 
+  @Test
+  void membersThatAreOlderOrAwayHoldTheVersionBack() {
+    List<Claim> claims =
+        List.of(
+            claim(A, MemberState.ALIVE, ClusterVersion.NEWEST),
+            claim(B, MemberState.ALIVE, ClusterVersion.OLDEST),
+            claim(C, MemberState.DEAD, ClusterVersion.NEWEST));
+    IntFunction<ClusterView> inVersion =
+        version ->
+            new ClusterViewBuilder(Optional.of(map(stable()).withVersion(version)), claims)
+                .build("orchard", A, 0, List.of());
+
+    assertEquals(ClusterVersion.OLDEST, inVersion.apply(ClusterVersion.OLDEST).version());
+    assertEquals(List.of("n2", "n3"), inVersion.apply(ClusterVersion.OLDEST).versionHeldBy());
+    assertEquals(List.of(), inVersion.apply(ClusterVersion.NEWEST).versionHeldBy());
+  }
+
   private static ClusterView view(MemberState a, MemberState b, MemberState c) {
     return new ClusterViewBuilder(Optional.of(map(stable())), claims(a, b, c))
         .build("orchard", A, 0, List.of());
@@ -281,10 +302,23 @@ class ClusterViewTest {
   }
 
   private static Claim claim(NodeId node, MemberState state) {
+    return claim(node, state, 1);
+  }
+
+  private static Claim claim(NodeId node, MemberState state, int version) {
     long n = node.bits();
     NodeMetadata metadata =
         new NodeMetadata(
-            "n" + n, address(n), "z", 1, "h" + n + ":8080", 1, 5, 41, 0, Responsiveness.USUAL);
+            "n" + n,
+            address(n),
+            "z",
+            1,
+            "h" + n + ":8080",
+            version,
+            5,
+            41,
+            0,
+            Responsiveness.USUAL);
     return new Claim(node, 1, 0, state, node, Duration.ZERO, metadata);
   }
 

@@ -17,6 +17,7 @@ import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.SignsOfLife;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -63,7 +64,7 @@ final class MembershipNode implements Machine<Envelope, Alarm, Write> {
 
   /// The metadata of the node at an address.
   static NodeMetadata metadata(String name, Address address) {
-    return new NodeMetadata(name, address, "", 1, address.host() + ":8080", Node.WIRE_VERSION);
+    return new NodeMetadata(name, address, "", 1, address.host() + ":8080", ClusterVersion.NEWEST);
   }
 
   @Override

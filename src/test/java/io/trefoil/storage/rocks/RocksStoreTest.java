@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.map.protocol.MapWrite.Adopted;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
@@ -296,7 +298,7 @@ class RocksStoreTest extends StoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {8, 10})
+  @ValueSource(ints = {8, 10, ClusterVersion.NEWEST + 1})
   void anotherFormatIsRefused(int format) throws IOException {
     store.close();
     Files.writeString(folder.resolve("one/format"), "trefoil " + format + "\n");
@@ -305,15 +307,30 @@ class RocksStoreTest extends StoreContract {
         assertThrows(UnusableDirectoryException.class, () -> open(folder.resolve("one")));
 
     assertTrue(
-        refusal
-            .getMessage()
-            .endsWith(
-                "has format "
-                    + format
-                    + ", which this release cannot read: it reads format 9."
-                    + " Run 'trefoil backup' with the release that wrote it, and"
-                    + " 'trefoil restore' into a new cluster."),
+        refusal.getMessage().contains("has format " + format + ", which this release cannot read"),
         refusal.getMessage());
+  }
+
+  /// Release 84df5d27 opens only format 9.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theFormatRisesWithTheFirstMapOfANewerVersion(boolean isDecided) throws IOException {
+    Path format = folder.resolve("one/format");
+    store.commit(List.of(new Write.OfMap(new MapWrite.Adopted(Samples.map(1)))), true);
+    assertEquals("trefoil 9\n", Files.readString(format));
+
+    var newer = Samples.map(2).withVersion(ClusterVersion.NEWEST);
+    var ballot = new MapBallot(1, new NodeId(1));
+    MapWrite write =
+        isDecided
+            ? new MapWrite.Adopted(newer)
+            : new MapWrite.CouncilVote(2, ballot, ballot, Optional.of(newer));
+    store.commit(List.of(new Write.OfMap(write)), true);
+    store.close();
+    store = open(folder.resolve("one"));
+    store.commit(List.of(new Write.OfMap(new MapWrite.Adopted(Samples.map(3)))), true);
+
+    assertEquals("trefoil " + ClusterVersion.NEWEST + "\n", Files.readString(format));
   }
 
   @Test

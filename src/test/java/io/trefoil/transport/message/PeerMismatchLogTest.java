@@ -35,10 +35,11 @@ class PeerMismatchLogTest {
   }
 
   @Test
-  void anotherVersionIsToldWithTheWayToUpgrade() {
-    unopened.add("version", "10.0.0.7", 0);
+  void theLogSaysWhichSideMustBeUpgraded() {
+    unopened.add("older-version", "10.0.0.7", 0);
+    unopened.add("newer-version", "10.0.0.8", PeerMismatchLog.QUIET_NANOS);
 
-    assertTrue(
-        log.getFirst().matches(".*protocol version.*10.0.0.7.*stop all nodes.*"), log::toString);
+    assertTrue(log.getFirst().matches(".*10.0.0.7.*too old.*Upgrade them.*"), log::toString);
+    assertTrue(log.getLast().matches(".*too old.*10.0.0.8.*Upgrade this node.*"), log::toString);
   }
 }

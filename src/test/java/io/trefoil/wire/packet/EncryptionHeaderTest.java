@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Envelope;
@@ -43,6 +44,7 @@ class EncryptionHeaderTest {
   private static final ClusterKeys BOTH = keys("none", "11".repeat(32));
   private static final PacketHeader HEADER =
       new PacketHeader(
+          ClusterVersion.OLDEST,
           CLUSTER,
           SENDER,
           RUN,
@@ -213,7 +215,15 @@ class EncryptionHeaderTest {
   void anotherClustersPacketIsRefusedThoughItsKeyIsTheSame() {
     var foreign =
         new PacketHeader(
-            CLUSTER + 1, SENDER, RUN, 0, NodeId.NONE, 3, new HybridTimestamp(1), ClockReading.NONE);
+            ClusterVersion.OLDEST,
+            CLUSTER + 1,
+            SENDER,
+            RUN,
+            0,
+            NodeId.NONE,
+            3,
+            new HybridTimestamp(1),
+            ClockReading.NONE);
 
     assertEquals(
         "foreign-cluster",
@@ -224,10 +234,26 @@ class EncryptionHeaderTest {
   void nobodyEncryptsForAnother() {
     var another =
         new PacketHeader(
-            CLUSTER, new NodeId(5), RUN, 0, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
+            ClusterVersion.OLDEST,
+            CLUSTER,
+            new NodeId(5),
+            RUN,
+            0,
+            NodeId.NONE,
+            3,
+            HEADER.at(),
+            ClockReading.NONE);
     var later =
         new PacketHeader(
-            CLUSTER, SENDER, RUN + 1, 0, NodeId.NONE, 3, HEADER.at(), ClockReading.NONE);
+            ClusterVersion.OLDEST,
+            CLUSTER,
+            SENDER,
+            RUN + 1,
+            0,
+            NodeId.NONE,
+            3,
+            HEADER.at(),
+            ClockReading.NONE);
 
     assertEquals(
         "malformed", rejected(PacketCodec.encode(packetEncryptor, another, NACK), packetOpener));
@@ -272,7 +298,16 @@ class EncryptionHeaderTest {
     for (int i = 1; i <= PacketOpener.MAX_SENDER_KEYS + 10; i++) {
       var id = new NodeId(i);
       var header =
-          new PacketHeader(CLUSTER, id, 1, 0, NodeId.NONE, 0, HEADER.at(), ClockReading.NONE);
+          new PacketHeader(
+              ClusterVersion.OLDEST,
+              CLUSTER,
+              id,
+              1,
+              0,
+              NodeId.NONE,
+              0,
+              HEADER.at(),
+              ClockReading.NONE);
       byte[] bytes =
           PacketCodec.encode(new PacketEncryptor(peerCipher, () -> K, id, 1, 0), header, NACK);
       assertInstanceOf(

@@ -13,6 +13,7 @@ import io.trefoil.core.listing.protocol.ListingMessage;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.report.ReportMessage;
@@ -64,7 +65,15 @@ class PacketCodecTest {
 
   private static final PacketHeader HEADER =
       new PacketHeader(
-          CLUSTER, new NodeId(7), 1, 0, NodeId.NONE, 3, new HybridTimestamp(1L << 40), CLOCKS);
+          ClusterVersion.OLDEST,
+          CLUSTER,
+          new NodeId(7),
+          1,
+          0,
+          NodeId.NONE,
+          3,
+          new HybridTimestamp(1L << 40),
+          CLOCKS);
 
   private final PacketOpener packetOpener = new PacketOpener(() -> ClusterKeys.NONE);
 
@@ -135,6 +144,7 @@ class PacketCodecTest {
   void theLargestHeaderStaysWithinItsOverhead() {
     var header =
         new PacketHeader(
+            ClusterVersion.OLDEST,
             -1,
             new NodeId(-1),
             Long.MAX_VALUE,
@@ -188,7 +198,9 @@ class PacketCodecTest {
 
     assertEquals("short", rejected(Arrays.copyOf(good, 3)));
     assertEquals("magic", rejected(with(good, 0, 'H')));
-    assertEquals("version", rejected(with(good, 2, PacketCodec.VERSION + 1)));
+    assertEquals("newer-version", rejected(with(good, 2, ClusterVersion.NEWEST + 1)));
+    assertEquals("older-version", rejected(with(good, 2, ClusterVersion.OLDEST - 1)));
+    assertEquals("older-version", rejected(Arrays.copyOf(good, 4)), "an older node's refusal");
     assertEquals("encrypted", rejected(with(good, 3, 1)));
     assertEquals("too-large", rejected(Arrays.copyOf(good, WireLimits.MAP_PACKET_BYTES + 1)));
   }
@@ -196,9 +208,19 @@ class PacketCodecTest {
   @Test
   void aHeaderWithoutASenderOrARunIsRefused() {
     var anonymous =
-        new PacketHeader(CLUSTER, NodeId.NONE, 1, 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
+        new PacketHeader(
+            ClusterVersion.OLDEST, CLUSTER, NodeId.NONE, 1, 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
     var unborn =
-        new PacketHeader(CLUSTER, new NodeId(7), 0, 0, NodeId.NONE, 0, HEADER.at(), CLOCKS);
+        new PacketHeader(
+            ClusterVersion.OLDEST,
+            CLUSTER,
+            new NodeId(7),
+            0,
+            0,
+            NodeId.NONE,
+            0,
+            HEADER.at(),
+            CLOCKS);
 
     assertEquals("node", rejected(PacketCodec.encode(UNENCRYPTED, anonymous, List.of())));
     assertEquals("run", rejected(PacketCodec.encode(UNENCRYPTED, unborn, List.of())));

@@ -109,7 +109,7 @@ public final class Genesis {
     this.self = self;
     this.me = new Peer(self.id(), self.address());
     this.seeds = new GenesisSeeds(self, genesisSettings.seeds());
-    this.genesisAcceptor = new GenesisAcceptor(self, vote);
+    this.genesisAcceptor = new GenesisAcceptor(self, genesisSettings.maxVersion(), vote);
     this.genesisProposer = new GenesisProposer(self, genesisSettings, vote.promised(), random);
     this.question = question;
     this.rounds = new RoundLimit(vote.promised());
@@ -181,7 +181,7 @@ public final class Genesis {
       }
       case GenesisAccepted genesisAccepted -> genesisProposer.accepted(genesisAccepted);
       case GenesisOutbid(_, var promised) when rounds.allows(promised) -> follow(promised, turn);
-      case Pull _ -> send(from, nothingKnown(), turn);
+      case Pull _ -> send(from, genesisAcceptor.nothingKnown(seeds.addresses()), turn);
       case GenesisOutbid _,
           Decided _,
           Advanced _,
@@ -215,7 +215,7 @@ public final class Genesis {
   private void inquired(Peer from, GenesisPrepare genesisPrepare, MapTurn turn) {
     seeds.heard(genesisPrepare.candidate(), genesisPrepare.seeds());
     if (keeper.isPresent() || !genesisPrepare.seeds().equals(seeds.addresses())) {
-      send(from, nothingKnown(), turn);
+      send(from, genesisAcceptor.nothingKnown(seeds.addresses()), turn);
     } else if (seeds.includeSelf() && rounds.allows(genesisPrepare.ballot())) {
       defer(from, genesisPrepare.ballot(), turn);
       vote(from, Optional.of(genesisAcceptor.answer(genesisPrepare)), turn);
@@ -247,11 +247,6 @@ public final class Genesis {
       long deference = DEFERENCE.toNanos();
       slotNanos = turn.nanos() + deference + random.nextLong(deference);
     }
-  }
-
-  private GenesisPromised nothingKnown() {
-    return new GenesisPromised(
-        MapBallot.ZERO, self, seeds.addresses(), MapBallot.ZERO, Optional.empty());
   }
 
   private void toAll(MapMessage message, MapTurn turn) {

@@ -1,5 +1,6 @@
 package io.trefoil.core.map.consensus;
 
+import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
@@ -8,6 +9,8 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisOutbid;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
+import io.trefoil.core.model.Address;
+import java.util.List;
 import java.util.Optional;
 
 /// A seed as an acceptor of Paxos for the first map. It returns answers; the caller sends them when
@@ -19,10 +22,12 @@ import java.util.Optional;
 final class GenesisAcceptor {
 
   private final MapMember self;
+  private final int maxVersion;
   private GenesisVote vote;
   private boolean dirty;
 
-  GenesisAcceptor(MapMember self, GenesisVote vote) {
+  GenesisAcceptor(MapMember self, int maxVersion, GenesisVote vote) {
+    this.maxVersion = maxVersion;
     this.self = self;
     this.vote = vote;
   }
@@ -44,7 +49,13 @@ final class GenesisAcceptor {
       change(new GenesisVote(ballot, vote.accepted(), vote.proposal()));
     }
     return new GenesisPromised(
-        ballot, self, genesisPrepare.seeds(), vote.accepted(), vote.proposal());
+        ballot, self, genesisPrepare.seeds(), vote.accepted(), vote.proposal(), maxVersion);
+  }
+
+  /// The answer that promises nothing, and only says that there is no map here.
+  GenesisPromised nothingKnown(List<Address> seeds) {
+    return new GenesisPromised(
+        MapBallot.ZERO, self, seeds, MapBallot.ZERO, Optional.empty(), maxVersion);
   }
 
   /// Accepts under the promised ballot. Empty for a higher ballot: the proposer has the promise of

@@ -133,7 +133,8 @@ final class GenesisProposer {
     if (GenesisSeeds.sameIds(members).isPresent()) {
       return;
     }
-    var map = acceptedBefore(answers).or(() -> found(members));
+    int version = answers.stream().mapToInt(GenesisPromised::maxVersion).min().orElseThrow();
+    var map = acceptedBefore(answers).or(() -> found(members, version));
     if (map.isPresent()) {
       proposal = Optional.of(new GenesisAccept(ballot, map.get()));
       members.stream().map(MapMember::id).forEach(promisers::add);
@@ -147,9 +148,9 @@ final class GenesisProposer {
         .flatMap(GenesisPromised::proposal);
   }
 
-  private Optional<ClusterMap> found(List<MapMember> members) {
+  private Optional<ClusterMap> found(List<MapMember> members, int version) {
     return GenesisSeeds.sameNames(members).isPresent()
         ? Optional.empty()
-        : Optional.of(genesisSettings.found(random.nextLong(), members));
+        : Optional.of(genesisSettings.found(random.nextLong(), members).withVersion(version));
   }
 }

@@ -17,6 +17,7 @@ import io.trefoil.core.map.planner.ReplicaReports;
 import io.trefoil.core.map.planner.ReplicationAudit;
 import io.trefoil.core.map.planner.StopReservations;
 import io.trefoil.core.map.planner.TargetSets;
+import io.trefoil.core.map.planner.VersionPlanner;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
@@ -393,7 +394,8 @@ public final class Council {
     if (steward(inForce).equals(self)) {
       return unfinished
           .or(() -> nextMap(inForce, turn))
-          .or(() -> joins.next(plannerInput(inForce, turn.nanos()), summary(), turn.nanos()));
+          .or(() -> joins.next(plannerInput(inForce, turn.nanos()), summary(), turn.nanos()))
+          .or(() -> VersionPlanner.next(inForce, snapshot));
     }
     finishNanos = unfinished.map(_ -> finishNanos.orElseGet(() -> deadline(turn.nanos())));
     return unfinished.filter(_ -> turn.nanos() >= finishNanos.orElseThrow());

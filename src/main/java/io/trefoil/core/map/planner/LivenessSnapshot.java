@@ -81,6 +81,11 @@ public final class LivenessSnapshot {
     return isAlive(node) && byId.get(node).isStarting();
   }
 
+  /// The newest cluster version that a node allows; 0 while it is away or starting.
+  int maxVersion(NodeId node) {
+    return isAlive(node) && !isStarting(node) ? byId.get(node).maxVersion() : 0;
+  }
+
   /// Whether a node announced that it left for good.
   boolean hasLeft(NodeId node) {
     return is(node, Presence.LEFT);

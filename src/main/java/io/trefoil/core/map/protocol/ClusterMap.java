@@ -1,5 +1,6 @@
 package io.trefoil.core.map.protocol;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -21,6 +22,7 @@ import java.util.Optional;
 /// @param council the members that decide the next map, at most five
 /// @param replicaSets one for each partition, by its number
 /// @param forced the epoch of the last map that an operator forced without a council; 0 for never
+/// @param version the [ClusterVersion]: what nodes may send to each other, and write to their disks
 public record ClusterMap(
     long clusterId,
     long epoch,
@@ -30,7 +32,8 @@ public record ClusterMap(
     List<MapMember> members,
     List<NodeId> council,
     List<ReplicaSet> replicaSets,
-    long forced) {
+    long forced,
+    int version) {
 
   /// Number of replicas of each key by default.
   public static final int DEFAULT_REPLICATION = 3;
@@ -48,7 +51,7 @@ public record ClusterMap(
     replicaSets = List.copyOf(replicaSets);
   }
 
-  /// A map whose council was never forced.
+  /// A map of the oldest version, whose council was never forced.
   public ClusterMap(
       long clusterId,
       long epoch,
@@ -58,7 +61,17 @@ public record ClusterMap(
       List<MapMember> members,
       List<NodeId> council,
       List<ReplicaSet> replicaSets) {
-    this(clusterId, epoch, partitions, replication, virtualNodes, members, council, replicaSets, 0);
+    this(
+        clusterId,
+        epoch,
+        partitions,
+        replication,
+        virtualNodes,
+        members,
+        council,
+        replicaSets,
+        0,
+        ClusterVersion.OLDEST);
   }
 
   /// Why an operator cannot choose this number of replicas; empty if that is possible.
@@ -122,7 +135,16 @@ public record ClusterMap(
   /// The next map of the same cluster.
   public ClusterMap next(List<MapMember> nodes, List<NodeId> deciders, List<ReplicaSet> sets) {
     return new ClusterMap(
-        clusterId, epoch + 1, partitions, replication, virtualNodes, nodes, deciders, sets, forced);
+        clusterId,
+        epoch + 1,
+        partitions,
+        replication,
+        virtualNodes,
+        nodes,
+        deciders,
+        sets,
+        forced,
+        version);
   }
 
   /// The same map with another number of replicas. The replica sets move there in later maps.
@@ -136,7 +158,23 @@ public record ClusterMap(
         members,
         council,
         replicaSets,
-        forced);
+        forced,
+        version);
+  }
+
+  /// The same map with another [ClusterVersion].
+  public ClusterMap withVersion(int other) {
+    return new ClusterMap(
+        clusterId,
+        epoch,
+        partitions,
+        replication,
+        virtualNodes,
+        members,
+        council,
+        replicaSets,
+        forced,
+        other);
   }
 
   /// This map after the changes of a delta.
@@ -152,7 +190,8 @@ public record ClusterMap(
         delta.members(),
         delta.council(),
         sets,
-        delta.forced());
+        delta.forced(),
+        delta.version());
   }
 
   /// The same map with another council, at a higher epoch, forced by an operator. The replica sets
@@ -168,7 +207,16 @@ public record ClusterMap(
             .toList();
     var sets = replicaSets.stream().map(set -> set.awaiting(later, set.absent())).toList();
     return new ClusterMap(
-        clusterId, later, partitions, replication, virtualNodes, marked, deciders, sets, later);
+        clusterId,
+        later,
+        partitions,
+        replication,
+        virtualNodes,
+        marked,
+        deciders,
+        sets,
+        later,
+        version);
   }
 
   /// A short form for logs, without the replica sets.

@@ -10,14 +10,16 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// The operator's settings for a new cluster. Only the seed that founds the cluster uses them;
-/// later the map holds them.
+/// The operator's settings for a new cluster. They count only while the cluster is founded; later
+/// the map holds them.
 ///
 /// @param seeds number of configured seeds, resolved or not; 1 or more
 /// @param partitions how the ring is divided
 /// @param replication replicas of each key, 1 or more
 /// @param virtualNodes number of virtual nodes per unit of weight, 1 or more
-public record GenesisSettings(int seeds, Partitions partitions, int replication, int virtualNodes) {
+/// @param maxVersion the newest cluster version that this seed allows
+public record GenesisSettings(
+    int seeds, Partitions partitions, int replication, int virtualNodes, int maxVersion) {
 
   /// The largest council. Five members survive two failures; more would only decide more slowly.
   public static final int MAX_COUNCIL = 5;
@@ -34,7 +36,8 @@ public record GenesisSettings(int seeds, Partitions partitions, int replication,
     return seeds / 2 + 1;
   }
 
-  /// The first map of a cluster. Its members are the seeds; the ring gives the voters.
+  /// The first map of a cluster, in the oldest version. Its members are the seeds; the ring gives
+  /// the voters.
   ///
   /// @param clusterId a random number
   /// @param members the seeds, in any order, without duplicates

@@ -8,11 +8,17 @@ package io.trefoil.core.map.protocol;
 /// @param forNanos how long it has not answered; 0 if it does
 /// @param isFull whether its disk takes no new values
 /// @param isStarting whether it has just started, and is not ready for clients yet
+/// @param maxVersion the newest cluster version that it allows; 0 if that is not known
 public record Liveness(
-    MapMember member, Presence presence, long forNanos, boolean isFull, boolean isStarting) {
-  /// A node that is not starting.
+    MapMember member,
+    Presence presence,
+    long forNanos,
+    boolean isFull,
+    boolean isStarting,
+    int maxVersion) {
+  /// A node that is not starting, and whose version is not known.
   public Liveness(MapMember member, Presence presence, long forNanos, boolean isFull) {
-    this(member, presence, forNanos, isFull, false);
+    this(member, presence, forNanos, isFull, false, 0);
   }
 
   /// Whether a node answers.

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 /// @param council the council of the later map
 /// @param changed the replica sets that changed after `base`, by partition
 /// @param forced as in [ClusterMap]
+/// @param version as in [ClusterMap]
 public record MapDelta(
     long clusterId,
     long base,
@@ -27,7 +28,8 @@ public record MapDelta(
     List<MapMember> members,
     List<NodeId> council,
     SortedMap<Integer, ReplicaSet> changed,
-    long forced) {
+    long forced,
+    int version) {
 
   /// The changes to a map since an earlier epoch. Empty if that epoch is not earlier, or if a
   /// council was forced after it: then another council may have decided maps in between, and a node
@@ -52,7 +54,8 @@ public record MapDelta(
             map.members(),
             map.council(),
             changed,
-            map.forced()));
+            map.forced(),
+            map.version()));
   }
 
   /// The later map. Empty if the earlier one is not the map that the delta was made from, or if the

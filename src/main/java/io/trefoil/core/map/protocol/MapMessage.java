@@ -11,6 +11,11 @@ import java.util.Optional;
 /// The messages about the cluster map.
 public sealed interface MapMessage {
 
+  /// The map that this message proposes, or reports as accepted. It may not be decided yet.
+  default Optional<ClusterMap> proposal() {
+    return Optional.empty();
+  }
+
   /// The decision of the first map: single-decree Paxos among the seeds. Every seed must promise
   /// and a majority must accept.
   sealed interface OfGenesis extends MapMessage {}
@@ -42,19 +47,27 @@ public sealed interface MapMessage {
   /// @param seeds the seeds of the sender, in order of address
   /// @param accepted the ballot of `proposal`; [MapBallot#ZERO] without one
   /// @param proposal the map that the sender has accepted; it must be proposed again
+  /// @param maxVersion the newest cluster version that the sender allows
   record GenesisPromised(
       MapBallot ballot,
       MapMember self,
       List<Address> seeds,
       MapBallot accepted,
-      Optional<ClusterMap> proposal)
+      Optional<ClusterMap> proposal,
+      int maxVersion)
       implements OfGenesis {}
 
   /// Answers [GenesisPrepare] and [GenesisAccept]: a higher ballot was promised.
   record GenesisOutbid(MapBallot ballot, MapBallot promised) implements OfGenesis {}
 
   /// To every seed: accept this first map.
-  record GenesisAccept(MapBallot ballot, ClusterMap map) implements OfGenesis {}
+  record GenesisAccept(MapBallot ballot, ClusterMap map) implements OfGenesis {
+
+    @Override
+    public Optional<ClusterMap> proposal() {
+      return Optional.of(map);
+    }
+  }
 
   /// Answers [GenesisAccept].
   record GenesisAccepted(MapBallot ballot, NodeId by) implements OfGenesis {}
@@ -75,7 +88,13 @@ public sealed interface MapMessage {
   ///
   /// @param nonces those of all promises. A member accepts only if its own is among them
   record Accept(long epoch, MapBallot ballot, ClusterMap map, List<Long> nonces)
-      implements OfCouncil {}
+      implements OfCouncil {
+
+    @Override
+    public Optional<ClusterMap> proposal() {
+      return Optional.of(map);
+    }
+  }
 
   /// Answers [Accept].
   record Accepted(long epoch, MapBallot ballot) implements OfCouncil {}

@@ -2,6 +2,7 @@ package io.trefoil.core.map.protocol;
 
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import java.util.Optional;
 
@@ -10,6 +11,20 @@ public sealed interface MapWrite {
 
   /// The request id of writes that nobody waits for.
   long NOBODY_WAITS = 0;
+
+  /// The [ClusterVersion] that a build must understand to read this write. The data folder records
+  /// it before the write is made, and an older build then refuses the folder. Otherwise that build
+  /// would drop the fields that it does not know, and propose or use a map that nobody has decided.
+  default int version() {
+    Optional<ClusterMap> content =
+        switch (this) {
+          case GenesisVote vote -> vote.proposal();
+          case CouncilVote vote -> vote.proposal();
+          case Adopted(ClusterMap map) -> Optional.of(map);
+          case Remembered _, Forgotten _, Confirmed _, Voided _ -> Optional.empty();
+        };
+    return content.map(ClusterMap::version).orElse(ClusterVersion.OLDEST);
+  }
 
   /// A seed's vote on the first map.
   ///

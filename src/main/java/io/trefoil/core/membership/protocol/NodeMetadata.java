@@ -10,7 +10,7 @@ import io.trefoil.core.model.Address;
 /// @param zone its failure domain; empty if it has none
 /// @param weight its share of the ring relative to others, above 0
 /// @param http `host:port` where clients reach it; empty if it serves no clients
-/// @param wireVersion the highest protocol version that it supports
+/// @param wireVersion the newest cluster version that it understands and its settings allow
 /// @param epoch its map epoch when it published the data; 0 without a map; never decreases
 /// @param diskUse how much of its disk is in use, in per cent; at 100 it takes no new values
 /// @param founding a part of the id that its cluster got when it was founded; 0 without a map

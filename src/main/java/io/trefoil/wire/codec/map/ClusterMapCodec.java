@@ -5,6 +5,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.codec.ModelCodec;
@@ -20,6 +21,8 @@ import java.util.Map;
 /// their index in that list.
 public final class ClusterMapCodec {
 
+  private static final int UNSTATED_VERSION = 12;
+
   private ClusterMapCodec() {}
 
   /// Encodes a map. All voters and council members must be members of the map.
@@ -31,7 +34,8 @@ public final class ClusterMapCodec {
             .setPartitions(map.partitions().count())
             .setReplication(map.replication())
             .setVirtualNodes(map.virtualNodes())
-            .setForced(map.forced());
+            .setForced(map.forced())
+            .setVersion(encodeVersion(map.version()));
     map.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = placesOf(map.members());
     wire.addAllCouncil(places(map.council(), places));
@@ -79,7 +83,26 @@ public final class ClusterMapCodec {
         members,
         council(wire.getCouncilList(), ids),
         new ReplicaSetsReader(wire, ids).read(),
-        ModelCodec.epoch(wire.getForced()));
+        ModelCodec.epoch(wire.getForced()),
+        supportedVersion(wire.getVersion()));
+  }
+
+  /// Encodes a cluster version. 12 is left out, because nodes of that version have no such field.
+  static int encodeVersion(int version) {
+    return version == UNSTATED_VERSION ? 0 : version;
+  }
+
+  /// Decodes a cluster version, which may be newer than this build.
+  static int decodeVersion(int wire) throws UndecodableException {
+    unless(wire == 0 || wire > UNSTATED_VERSION, "cluster-version");
+    return wire == 0 ? UNSTATED_VERSION : wire;
+  }
+
+  /// Decodes the version of a map, which this build must understand.
+  static int supportedVersion(int wire) throws UndecodableException {
+    int version = decodeVersion(wire);
+    unless(ClusterVersion.isSupported(version), "cluster-version");
+    return version;
   }
 
   private static Partitions partitions(int count) throws UndecodableException {

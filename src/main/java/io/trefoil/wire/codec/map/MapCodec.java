@@ -203,6 +203,7 @@ public final class MapCodec {
             .setBallot(encode(genesisPromised.ballot()))
             .setSelf(encode(genesisPromised.self()))
             .setAccepted(encode(genesisPromised.accepted()))
+            .setMaxVersion(ClusterMapCodec.encodeVersion(genesisPromised.maxVersion()))
             .addAllSeeds(genesisPromised.seeds().stream().map(ModelCodec::encode).toList());
     genesisPromised.proposal().ifPresent(map -> wire.setProposal(ClusterMapCodec.encode(map)));
     return wire.build();
@@ -214,7 +215,8 @@ public final class MapCodec {
         decode(wire.getSelf()),
         addresses(wire.getSeedsList()),
         decode(wire.getAccepted()),
-        proposal(wire.hasProposal(), wire.getProposal()));
+        proposal(wire.hasProposal(), wire.getProposal()),
+        ClusterMapCodec.decodeVersion(wire.getMaxVersion()));
   }
 
   private static List<Address> addresses(List<ModelProto.Address> wire)

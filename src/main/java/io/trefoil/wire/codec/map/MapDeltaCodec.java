@@ -28,7 +28,8 @@ final class MapDeltaCodec {
             .setBase(delta.base())
             .setEpoch(delta.epoch())
             .setReplication(delta.replication())
-            .setForced(delta.forced());
+            .setForced(delta.forced())
+            .setVersion(ClusterMapCodec.encodeVersion(delta.version()));
     delta.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = ClusterMapCodec.placesOf(delta.members());
     wire.addAllCouncil(ClusterMapCodec.places(delta.council(), places));
@@ -55,7 +56,8 @@ final class MapDeltaCodec {
         members,
         ClusterMapCodec.council(wire.getCouncilList(), ids),
         changed(wire, ids),
-        ModelCodec.epoch(wire.getForced()));
+        ModelCodec.epoch(wire.getForced()),
+        ClusterMapCodec.supportedVersion(wire.getVersion()));
   }
 
   private static SortedMap<Integer, ReplicaSet> changed(Advanced wire, List<NodeId> ids)

@@ -19,6 +19,7 @@ import io.trefoil.core.map.protocol.MapMessage.Pull;
 import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.PersistedVotes;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.ring.Partitions;
 import java.util.List;
 import java.util.Optional;
@@ -232,8 +233,16 @@ final class GenesisTest {
   void whatOneSeedAcceptedIsProposedAgain() {
     var network = new MapNetwork(1, 3, 0);
     var members = network.sites.stream().map(MapNetwork.Site::member).toList();
-    var older = accepted(4, new GenesisSettings(3, new Partitions(8), 3, 4).found(44, members));
-    var newer = accepted(9, new GenesisSettings(3, new Partitions(8), 3, 4).found(99, members));
+    var older =
+        accepted(
+            4,
+            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST)
+                .found(44, members));
+    var newer =
+        accepted(
+            9,
+            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST)
+                .found(99, members));
     network.site(2).persistedVotes = new PersistedVotes(older, CouncilVote.NONE, List.of());
     network.site(3).persistedVotes = new PersistedVotes(newer, CouncilVote.NONE, List.of());
     network.sites.forEach(MapNetwork.Site::start);
@@ -279,7 +288,12 @@ final class GenesisTest {
     var unknown = network.site(3).member();
     var promise =
         new GenesisPromised(
-            ballot, unknown, network.seedAddresses(), MapBallot.ZERO, Optional.empty());
+            ballot,
+            unknown,
+            network.seedAddresses(),
+            MapBallot.ZERO,
+            Optional.empty(),
+            ClusterVersion.OLDEST);
     network.deliver(new Packet<>(network.site(3).peer(), network.site(1).peer(), 0, promise));
     network.run(1_000);
     assertEquals(ballot, network.site(1).persistedVotes.genesis().promised());

@@ -17,6 +17,7 @@ import io.trefoil.core.map.protocol.MapMessage.Prepare;
 import io.trefoil.core.map.protocol.MapMessage.Promised;
 import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import java.util.List;
@@ -28,7 +29,7 @@ class MapAcceptorTest {
   private static final long EPOCH = 2;
   private static final long NONCE = 77;
   private static final ClusterMap MAP =
-      new GenesisSettings(1, new Partitions(4), 3, 8)
+      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
           .found(
               7,
               List.of(MapMember.active(new NodeId(1), "a", "", 1, new Address("10.0.0.1", 7400))));

@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.ring.Partitions;
@@ -29,7 +30,8 @@ class MapPullerTest {
   private static final MapMember JOINING = member(3);
 
   private final ClusterMap map =
-      new GenesisSettings(2, new Partitions(4), 3, 8).found(7, List.of(SELF, OTHER));
+      new GenesisSettings(2, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+          .found(7, List.of(SELF, OTHER));
   private final ClusterMap next =
       map.next(List.of(SELF, OTHER, JOINING), map.council(), map.replicaSets());
   private final List<Peer> asked = new ArrayList<>();

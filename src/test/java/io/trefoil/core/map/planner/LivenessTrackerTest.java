@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class LivenessTrackerTest {
   private final LivenessTracker tracker = new LivenessTracker();
   private final Neighbourhood seen = new Neighbourhood();
   private final ClusterMap map =
-      new GenesisSettings(3, new Partitions(4), 3, 8)
+      new GenesisSettings(3, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
           .found(7, List.of(member(1), member(2), member(3)));
 
   /// Membership does not know the third member.

@@ -17,6 +17,7 @@ import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -898,7 +899,8 @@ final class MapPlannerTest {
   private void found(int members) {
     var all = IntStream.rangeClosed(1, members).mapToObj(MapPlannerTest::member).toList();
     all.forEach(this::there);
-    map = new GenesisSettings(members, new Partitions(16), 3, 8).found(5, all);
+    map =
+        new GenesisSettings(members, new Partitions(16), 3, 8, ClusterVersion.OLDEST).found(5, all);
   }
 
   private ClusterMap with(ReplicaSet set) {

@@ -8,6 +8,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
@@ -27,7 +28,7 @@ final class PendingAdminCommandsTest {
 
   private final PendingAdminCommands pendingCommands = new PendingAdminCommands();
   private final ClusterMap four =
-      new GenesisSettings(4, new Partitions(4), 3, 8)
+      new GenesisSettings(4, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
           .found(
               7, IntStream.rangeClosed(1, 4).mapToObj(PendingAdminCommandsTest::member).toList());
 

@@ -11,6 +11,7 @@ import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.ring.Partitions;
@@ -26,7 +27,7 @@ final class ReplicaReportsTest {
   private static final NodeId OTHER = new NodeId(2);
   private static final Duration SILENCE = Duration.ofSeconds(10);
   private static final ClusterMap MAP =
-      new GenesisSettings(1, new Partitions(4), 3, 8)
+      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
           .found(7, List.of(MapMember.active(MEMBER, "a", "", 1, new Address("10.0.0.1", 7400))));
 
   private final ReplicaReports reports = new ReplicaReports();

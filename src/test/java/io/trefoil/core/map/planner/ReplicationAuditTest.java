@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import java.time.Duration;
@@ -30,7 +31,7 @@ final class ReplicationAuditTest {
   private final ReplicaReports reports = new ReplicaReports();
   private final Set<NodeId> silent = new TreeSet<>();
   private final ClusterMap map =
-      new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8)
+      new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
           .found(7, IntStream.rangeClosed(1, 3).mapToObj(ReplicationAuditTest::member).toList());
 
   ReplicationAuditTest() {

@@ -18,6 +18,7 @@ import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.PartitionCondition;
@@ -104,7 +105,9 @@ final class StopReservationsTest {
   @Test
   void noMemberIsLetGoBeforeItHasReported() {
     MapMember[] members = {member(1), member(2), member(3)};
-    var map = new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8).found(7, List.of(members));
+    var map =
+        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
+            .found(7, List.of(members));
     var seen = new Neighbourhood();
     List.of(members).forEach(each -> seen.see(each, Presence.ALIVE, Duration.ZERO));
     var now = new Now(0, 0);
@@ -132,7 +135,9 @@ final class StopReservationsTest {
   @Test
   void aFullDiskKeepsOnlyThoseMembersThatItsPartitionsNeed() {
     var members = IntStream.rangeClosed(1, 5).mapToObj(StopReservationsTest::member).toList();
-    var founded = new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8).found(7, members);
+    var founded =
+        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
+            .found(7, members);
     var moving = ReplicaSet.of(1, ids(1, 2, 3)).moving(2, ids(1, 2, 4));
     var map = founded.next(members, ids(1, 2, 3), Collections.nCopies(PARTITIONS, moving));
     var seen =

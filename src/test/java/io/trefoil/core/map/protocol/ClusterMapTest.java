@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
@@ -49,7 +50,8 @@ final class ClusterMapTest {
           MapMember.active(new NodeId(i + 1), "n" + i, "zone" + i / 3, 1, new Address("n" + i, 1)));
     }
 
-    ClusterMap first = new GenesisSettings(9, new Partitions(4), 5, 1).found(1, seeds);
+    ClusterMap first =
+        new GenesisSettings(9, new Partitions(4), 5, 1, ClusterVersion.OLDEST).found(1, seeds);
 
     assertEquals(
         List.of("zone0", "zone0", "zone1", "zone1", "zone2"),
@@ -103,9 +105,12 @@ final class ClusterMapTest {
 
   @Test
   void countsBelowOneAreRefused() {
-    assertThrows(Check.Broken.class, () -> new GenesisSettings(0, PARTITIONS, 3, 1));
-    assertThrows(Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 0, 1));
-    assertThrows(Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 3, 0));
+    assertThrows(
+        Check.Broken.class, () -> new GenesisSettings(0, PARTITIONS, 3, 1, ClusterVersion.OLDEST));
+    assertThrows(
+        Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 0, 1, ClusterVersion.OLDEST));
+    assertThrows(
+        Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 3, 0, ClusterVersion.OLDEST));
   }
 
   private static ClusterMap with(
@@ -122,7 +127,8 @@ final class ClusterMapTest {
   }
 
   private static ClusterMap founded(List<MapMember> members) {
-    return new GenesisSettings(members.size(), PARTITIONS, 3, 16).found(9, members);
+    return new GenesisSettings(members.size(), PARTITIONS, 3, 16, ClusterVersion.OLDEST)
+        .found(9, members);
   }
 
   private static List<MapMember> members(int count) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ final class PreviewTest {
   }
 
   private static ClusterMap map(List<MapMember> members, int partitions) {
-    return new GenesisSettings(members.size(), new Partitions(partitions), 3, 1_024)
+    return new GenesisSettings(
+            members.size(), new Partitions(partitions), 3, 1_024, ClusterVersion.OLDEST)
         .found(1, members);
   }
 

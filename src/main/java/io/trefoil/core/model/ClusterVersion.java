@@ -1,0 +1,27 @@
+package io.trefoil.core.model;
+
+/// The versions of the protocol between nodes, and of what nodes keep on disk. A cluster has one
+/// version, which is in its map (docs/internals/protocols/map.md#the-clusters-version). A node uses
+/// only what that version allows, so that it works with the nodes of the release before.
+///
+/// | version | adds |
+/// | --- | --- |
+/// | 12 | everything that release 84df5d27 has |
+/// | 13 | the version itself, in the cluster map |
+///
+/// CONTRIBUTING.md says how to add a version, and when to remove one.
+public final class ClusterVersion {
+
+  /// The oldest version that this build can use. A node without a map uses it.
+  public static final int OLDEST = 12;
+
+  /// The newest version that this build understands.
+  public static final int NEWEST = 13;
+
+  private ClusterVersion() {}
+
+  /// Whether this build can work in a cluster of this version.
+  public static boolean isSupported(int version) {
+    return version >= OLDEST && version <= NEWEST;
+  }
+}
