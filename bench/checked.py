@@ -11,12 +11,14 @@ import uuid
 from collections import Counter
 
 TIMEOUT = 50  # seconds; less than trefoil.idempotency-time
+ACCOUNTS = [f"accounts/{n}" for n in range(10)]
 
 
 class Clients:
     """Each method in JOBS runs again and again in a thread of its own. 'faults' lists what was wrong."""
 
-    JOBS = ("registers", "registers", "registers", "counter", "expiry", "redis", "watch", "watched")
+    JOBS = ("registers", "registers", "registers", "counter", "expiry", "transfer", "transfer", "audit", "redis",
+            "watch", "watched")
 
     def __init__(self, cluster, pause=0.02):
         self.cluster, self.pause = cluster, pause
@@ -55,8 +57,15 @@ class Clients:
         if not is_true:
             self.faults.append(fault)
 
+    def nodes(self):
+        """The numbers of the nodes that get requests."""
+        return range(3)
+
+    def failed(self, request, reason):
+        """A request has no answer, or an error that is no fault while nodes are killed."""
+
     def connect(self, timeout=5):
-        return http.client.HTTPConnection("127.0.0.1", self.cluster.port + random.randrange(3), timeout=timeout)
+        return http.client.HTTPConnection("127.0.0.1", self.cluster.port + random.choice(self.nodes()), timeout=timeout)
 
     def connect_redis(self, node):
         return socket.create_connection(("127.0.0.1", self.cluster.resp_port + node), 10)
@@ -68,7 +77,8 @@ class Clients:
             headers["Idempotency-Key"] = str(uuid.uuid4())
         began = time.monotonic()
         while time.monotonic() - began < TIMEOUT:
-            if not getattr(self.own, "connection", None) or random.random() < 0.01:
+            kept = getattr(self.own, "connection", None)
+            if not kept or kept.port - self.cluster.port not in self.nodes() or random.random() < 0.01:
                 self.own.connection = self.connect()
             try:
                 self.own.connection.request(method, f"/v1/kv{key}" if key.startswith((":", "?")) else f"/v1/kv/{key}", body, headers)
@@ -76,9 +86,11 @@ class Clients:
                 text = answer.read().decode()
                 if answer.status < 500 and answer.status != 429:
                     self.longest = max(self.longest, time.monotonic() - began)
+                    self.own.headers = answer.headers
                     return answer.status, text
-            except (OSError, http.client.HTTPException):
-                pass
+                self.failed(f"{method} {key}", text)
+            except (OSError, http.client.HTTPException) as error:
+                self.failed(f"{method} {key}", repr(error))
             self.own.connection.close()
             self.own.connection = None
             time.sleep(0.05)
@@ -110,10 +122,29 @@ class Clients:
             key = self.expiring.pop(0)[1]
             self.expect(self.ask("GET", key)[0] == 404, f"{key} does not expire")
 
+    def transact(self, operations):
+        """The numbers in the keys of a transaction."""
+        status, text = self.ask("POST", ":transaction", json.dumps({"operations": operations}),
+                                Content_Type="application/json")
+        if status != 200:
+            raise ValueError(f"a transaction gets {status}: {text}")
+        return [int(outcome.get("value", 0)) for outcome in json.loads(text)["outcomes"]]
+
+    def transfer(self, n):
+        """The third key counts this client's transfers, which shows one that is lost or done twice."""
+        keys = [*random.sample(ACCOUNTS, 2), f"transfers/{n}"]
+        *_, count = self.transact([{"method": "POST", "key": key, "add": add} for key, add in zip(keys, (-7, 7, 1))])
+        self.own.transfers = getattr(self.own, "transfers", 0) + 1
+        self.expect(count == self.own.transfers, f"transfer {self.own.transfers} counts as {count}")
+
+    def audit(self, _):
+        balances = self.transact([{"method": "GET", "key": key} for key in ACCOUNTS])
+        self.expect(sum(balances) == 0, f"the balances {balances} do not add up to 0")
+
     def redis(self, _):
         """Redis has no safe retries: a command without a reply may count or not."""
         try:
-            with self.connect_redis(random.randrange(3)) as link:
+            with self.connect_redis(random.choice(self.nodes())) as link:
                 self.unsure += 1
                 link.sendall(b"HINCRBY hash field 1\r\n")
                 reply = link.makefile("rb").readline()
@@ -124,6 +155,8 @@ class Clients:
             self.incremented += 1
             self.expect(0 <= int(reply[1:]) - self.incremented <= self.unsure,
                         f"HINCRBY {self.incremented} gives {reply}, with {self.unsure} unknown")
+        elif reply:
+            self.failed("HINCRBY", reply)
 
     def watch(self, _, until=None):
         """Follows one connection. It goes on where the last one ended."""

@@ -5,7 +5,6 @@ pub/sub, pipelines and both protocols. Some of them live for only a few requests
 import argparse
 import http.client
 import itertools
-import json
 import random
 import secrets
 import signal
@@ -22,31 +21,11 @@ from resp import memory
 
 # Notes the fencing token. Only one process can have the file's lock, which ends with it.
 HOLD = 'exec 9>> "$0/tokens"; flock --nonblock --verbose 9 >&2 || exit 1; echo $TREFOIL_FENCING_TOKEN >&9; sleep 10'
-ACCOUNTS = [f"accounts/{n}" for n in range(10)]
 LONGEST_STEP = 180  # seconds; a client may wait 120 s for the lock
 
 
 class SoakClients(Clients):
-    JOBS = (*Clients.JOBS, "lock", "lock", "transfer", "transfer", "audit", "pubsub", "pipeline", "visitor", "visitor")
-
-    def transact(self, operations):
-        """The numbers in the keys of a transaction."""
-        status, text = self.ask("POST", ":transaction", json.dumps({"operations": operations}),
-                                Content_Type="application/json")
-        if status != 200:
-            raise ValueError(f"a transaction gets {status}: {text}")
-        return [int(outcome.get("value", 0)) for outcome in json.loads(text)["outcomes"]]
-
-    def transfer(self, n):
-        """The third key counts this client's transfers, which shows one that is lost or done twice."""
-        keys = [*random.sample(ACCOUNTS, 2), f"transfers/{n}"]
-        *_, count = self.transact([{"method": "POST", "key": key, "add": add} for key, add in zip(keys, (-7, 7, 1))])
-        self.own.transfers = getattr(self.own, "transfers", 0) + 1
-        self.expect(count == self.own.transfers, f"transfer {self.own.transfers} counts as {count}")
-
-    def audit(self, _):
-        balances = self.transact([{"method": "GET", "key": key} for key in ACCOUNTS])
-        self.expect(sum(balances) == 0, f"the balances {balances} do not add up to 0")
+    JOBS = (*Clients.JOBS, "lock", "lock", "pubsub", "pipeline", "visitor", "visitor")
 
     def pubsub(self, _):
         """Subscribes at the node that is never killed. A message that PUBLISH has counted must arrive there, unless

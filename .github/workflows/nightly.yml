@@ -25,6 +25,17 @@ jobs:
           name: search-output
           path: target/*-reports
 
+  upgrade:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0}
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: "25"}
+      # From the last release to this commit, node by node, under load.
+      - run: bench/roll.py 84df5d27
+
   native:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
