@@ -24,6 +24,7 @@ class RollClients(Clients):
     def __init__(self, cluster):
         super().__init__(cluster)
         self.ready, self.token, self.holder = [0, 1, 2], 0, threading.Lock()
+        self.is_upgrading = False
 
     def probe(self, _):
         self.ready = [n for n in range(3) if self.cluster.is_ready(n)]
@@ -33,7 +34,7 @@ class RollClients(Clients):
         return self.ready
 
     def failed(self, request, reason):
-        self.faults.append(f"{time.strftime('%X')} {request} fails: {reason}")
+        self.expect(not self.is_upgrading, f"{time.strftime('%X')} {request} fails: {reason}")
 
     def lock(self, _):
         """Follows the recipe of docs/guides/locks.md."""
@@ -75,7 +76,7 @@ def replace(cluster, n, checkout, *options):
     """Follows the steps of docs/operations/upgrading.md."""
     stop(cluster, n)
     start(cluster, checkout, *options)
-    print(f"n{n} runs {checkout}", *options, flush=True)
+    print(f"{time.strftime('%X')} n{n} runs {checkout}", *options, flush=True)
     time.sleep(5)
 
 
@@ -122,7 +123,8 @@ def main():
             start(cluster, old)
             earlier = get(cluster.port, "/v1/cluster")["members"][0]["protocolVersion"]
             with RollClients(cluster) as clients:
-                time.sleep(10)
+                time.sleep(30)  # The founders of a cluster are ready before they are warm.
+                clients.is_upgrading = True
                 replace(cluster, 0, TOP)
                 newest = max(member["protocolVersion"] for member in get(cluster.port, "/v1/cluster")["members"])
                 holders = ["n1"] if newest > earlier else []
