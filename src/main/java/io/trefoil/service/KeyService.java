@@ -82,7 +82,6 @@ public class KeyService {
   final int answerBytes;
 
   private final TrafficRecorder traffic;
-  private final Refusals overloads = new Refusals("operations-at-once");
   private final Duration idempotencyTime;
   private final Intake intake;
   private final Budget watches;
@@ -246,10 +245,7 @@ public class KeyService {
         .invoke(source::leave)
         .invoke(
             outcome -> {
-              countRefusal(caller, outcome);
-              if (!caller.isWarmUp()) {
-                traffic.ended(source, request, count, outcome);
-              }
+              traffic.ended(source, request, count, outcome);
               if (isRead(request)) {
                 memory.admitAnswer(caller.client(), outcome.foundBytes() + outcome.replyBytes());
               }
@@ -507,19 +503,7 @@ public class KeyService {
             source)
         .onCancellation()
         .invoke(source::leave)
-        .invoke(
-            outcomes -> {
-              outcomes.forEach(each -> countRefusal(caller, each));
-              if (!caller.isWarmUp()) {
-                traffic.ended(source, requests, outcomes);
-              }
-            });
-  }
-
-  private void countRefusal(Caller caller, Outcome outcome) {
-    if (outcome.equals(OVERLOADED) && !caller.isWarmUp()) {
-      overloads.count(caller.client());
-    }
+        .invoke(outcomes -> traffic.ended(source, requests, outcomes));
   }
 
   private static Need needOf(Caller caller, Request request) {

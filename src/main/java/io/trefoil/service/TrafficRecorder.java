@@ -15,8 +15,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// Tells the node's [TrafficMeter] of the requests of both protocols. The warm-up leaves no trace,
-/// and hidden keys are not named.
+/// Tells the node's [TrafficMeter] of the requests of both protocols, and counts the operations
+/// that admission control refuses. The warm-up leaves no trace, and hidden keys are not named.
 public final class TrafficRecorder {
 
   /// A request that takes this long is slow.
@@ -26,6 +26,7 @@ public final class TrafficRecorder {
   private static final long LARGE_BYTES = 64 << 10;
 
   private final TrafficMeter meter;
+  private final Refusals overloads = new Refusals("operations-at-once");
 
   TrafficRecorder(TrafficMeter meter) {
     this.meter = meter;
@@ -78,16 +79,13 @@ public final class TrafficRecorder {
   /// @param prefix empty if it has none
   <T> Uni<T> timed(
       Caller caller, String request, String prefix, ToLongFunction<T> bytes, Uni<T> work) {
-    if (caller.isWarmUp()) {
-      return work;
-    }
     var source = new CallerSource(caller, false);
     return work.invoke(
         result -> {
           var usage =
               new Usage(caller.nameAndHost(), 1, bytes.applyAsLong(result), source.micros());
           int weight = weightOf(usage.bytes(), usage.micros());
-          if (weight > 0) {
+          if (weight > 0 && !caller.isWarmUp()) {
             meter.count(usage, List.of(), weight);
           }
           if (usage.micros() >= SLOW_MICROS) {
@@ -98,6 +96,12 @@ public final class TrafficRecorder {
 
   private void count(
       CallerSource source, Request request, int commands, Outcome outcome, long micros) {
+    if (source.caller().isWarmUp()) {
+      return;
+    }
+    if (outcome instanceof Outcome.NotDone(Outcome.Reason.Overloaded _)) {
+      overloads.count(source.client());
+    }
     long bytes = bytesOf(request, outcome);
     int weight = weightOf(bytes, micros);
     if (weight > 0) {
@@ -122,7 +126,9 @@ public final class TrafficRecorder {
   }
 
   private void slow(CallerSource source, String request, String key, String cause) {
-    meter.slow(incident(source.caller(), request, key, cause, source.micros()));
+    if (!source.caller().isWarmUp()) {
+      meter.slow(incident(source.caller(), request, key, cause, source.micros()));
+    }
   }
 
   private static Incident incident(
