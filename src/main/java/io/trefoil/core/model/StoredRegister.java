@@ -37,8 +37,13 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
 
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
-
     return key.bytes() + bytesOf(register);
+  }
+
+  /// The size of a key in statistics; 0 unless it has a value and is not a key of the warm-up.
+  public static int countedBytes(Key key, Register register) {
+    boolean hasValue = register.record().flatMap(Record::value).isPresent();
+    return hasValue && !HiddenKeys.isOfWarmUp(key) ? key.bytes() + bytesOf(register) : 0;
   }
 
   /// The same as [#bytes], without the key.

@@ -1,8 +1,6 @@
 package io.trefoil.core.register.replica;
 
-import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.ByPartition;
@@ -27,8 +25,8 @@ public final class KeyCounter {
 
   /// Adjusts the counts for a register that changes from `before` to `after`.
   void change(int partition, Key key, Register before, Register after) {
-    int was = bytesOf(key, before);
-    int is = bytesOf(key, after);
+    int was = StoredRegister.countedBytes(key, before);
+    int is = StoredRegister.countedBytes(key, after);
     add(partition, Integer.signum(is) - Integer.signum(was), is - was);
   }
 
@@ -66,12 +64,5 @@ public final class KeyCounter {
   private void add(int partition, long keys, long bytes) {
     byPartition.of(partition).add(keys, bytes);
     total.add(keys, bytes);
-  }
-
-  /// The size of a register in bytes; 0 if it has no value, or is not counted.
-  private static int bytesOf(Key key, Register register) {
-    return register.record().flatMap(Record::value).isPresent() && !HiddenKeys.isOfWarmUp(key)
-        ? new StoredRegister(key, register).bytes()
-        : 0;
   }
 }

@@ -1,6 +1,5 @@
 package io.trefoil.core.stabilization.copy;
 
-import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -133,11 +132,9 @@ public final class ReplicaDigest {
     long hash = BucketSums.hash(position, register.copiedIn(epoch));
     latest[BucketSums.bucket(key, position)] += times * hash;
     loose += (long) times * loose(key, register);
-    if (register.record().filter(record -> record.value().isPresent()).isPresent()
-        && !HiddenKeys.isOfWarmUp(key)) {
-      keys += times;
-      bytes += (long) times * new StoredRegister(key, register).bytes();
-    }
+    long counted = StoredRegister.countedBytes(key, register);
+    keys += (long) times * Long.signum(counted);
+    bytes += times * counted;
     return hash;
   }
 }
