@@ -28,14 +28,23 @@ public final class SlowStart {
   /// By this time, membership knows the other nodes.
   private static final Duration SETTLING = Duration.ofSeconds(5);
 
+  private enum Phase {
+    /// The node is new, and no map has shown yet whether it founds the cluster or joins it.
+    UNDECIDED,
+    /// Other nodes serve the clients, so the node may take the whole limit.
+    UNHURRIED,
+    /// Clients are waiting, so the [shorter limit][SlowStart#urgentLimit] applies.
+    URGENT,
+    OVER
+  }
+
   private final Duration limit;
   private final Duration urgentLimit;
   private final Swim membership;
   private final Stabilizer stabilizer;
 
-  private boolean isOver;
+  private Phase phase;
   private boolean isWarm;
-  private boolean isUrgent;
   private boolean isNeeded = true;
   private int partitionsBehind;
 
@@ -55,8 +64,7 @@ public final class SlowStart {
     this.urgentLimit = urgentLimit(limit, startup);
     this.membership = membership;
     this.stabilizer = stabilizer;
-    this.isOver = limit.isZero();
-    publish(hasReturned && !isOver);
+    enter(limit.isZero() ? Phase.OVER : hasReturned ? Phase.UNHURRIED : Phase.UNDECIDED);
   }
 
   /// The limit while most live members are starting, so that clients are waiting. It is a third of
@@ -69,7 +77,7 @@ public final class SlowStart {
 
   /// Whether the node holds back now.
   public boolean isUnderWay() {
-    return membership.self().metadata().responsiveness().isStarting();
+    return phase == Phase.UNHURRIED || phase == Phase.URGENT;
   }
 
   /// Whether the host has found that the node answers promptly.
@@ -94,7 +102,7 @@ public final class SlowStart {
   /// Begins or ends the slow start. Call this a few times a second, and with each new map.
   void update(ClusterMap map, boolean hasLease, Now now) {
     NodeId self = membership.self().subject();
-    if (isOver || map.member(self).isEmpty()) {
+    if (phase == Phase.OVER || map.member(self).isEmpty()) {
       return;
     }
     if (hasLease && sinceNanos.isEmpty()) {
@@ -106,20 +114,25 @@ public final class SlowStart {
     long ready = live.stream().filter(id -> !membership.responsivenessOf(id).isStarting()).count();
     long waited = now.nanos() - sinceNanos.orElse(now.nanos());
     boolean areClientsWaiting = 2 * ready < live.size();
-    // The last of several nodes that start together must not fall back to the full limit.
-    isUrgent = areClientsWaiting || isUrgent && waited > SETTLING.toNanos();
     boolean isJoining = map.member(self).orElseThrow().isJoining();
     isNeeded = members.size() - ready > (Math.min(map.replication(), members.size()) - 1) / 2;
     partitionsBehind = areClientsWaiting || isJoining ? 0 : stabilizer.catchingUp();
     boolean knowsOthers = live.size() > 1 || members.size() == 1;
     boolean isAble = hasLease && isWarm && partitionsBehind == 0 && knowsOthers;
-    boolean isTimeOver = waited >= (isUrgent ? urgentLimit : limit).toNanos();
-    boolean isFounder = !isUnderWay() && !isJoining;
-    isOver = isFounder || isAble || isTimeOver;
-    publish(!isOver);
+    boolean isFounder = phase == Phase.UNDECIDED && !isJoining;
+    enter(isFounder || isAble ? Phase.OVER : phaseAfter(waited, areClientsWaiting));
   }
 
-  private void publish(boolean isStarting) {
-    membership.describe(membership.self().metadata().responsiveness().starting(isStarting));
+  /// The last of several nodes that start together must not fall back to the full limit.
+  private Phase phaseAfter(long waitedNanos, boolean areClientsWaiting) {
+    if (areClientsWaiting || phase == Phase.URGENT && waitedNanos > SETTLING.toNanos()) {
+      return waitedNanos < urgentLimit.toNanos() ? Phase.URGENT : Phase.OVER;
+    }
+    return waitedNanos < limit.toNanos() ? Phase.UNHURRIED : Phase.OVER;
+  }
+
+  private void enter(Phase next) {
+    phase = next;
+    membership.describe(membership.self().metadata().responsiveness().starting(isUnderWay()));
   }
 }
