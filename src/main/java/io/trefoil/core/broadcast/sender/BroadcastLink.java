@@ -3,6 +3,7 @@ package io.trefoil.core.broadcast.sender;
 import io.trefoil.core.broadcast.protocol.BroadcastAlarm;
 import io.trefoil.core.broadcast.protocol.BroadcastMessage;
 import io.trefoil.core.broadcast.protocol.BroadcastTurn;
+import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Value;
@@ -22,10 +23,11 @@ final class BroadcastLink {
 
   private static final int BATCH_BYTES = 64 << 10;
   private static final int BACKLOG_BYTES = 4 << 20;
-  private static final long FIRST_REPEAT_NANOS = 100_000_000;
 
   /// A node counts as silent when a batch has been unanswered for this long.
   private static final long SILENCE_NANOS = 1_000_000_000;
+
+  private static final Backoff BACKOFF = new Backoff(100_000_000, SILENCE_NANOS / 3);
 
   /// A node that is cut off for longer has closed the connections of its subscribers.
   private static final long BACKLOG_NANOS = 30_000_000_000L;
@@ -143,7 +145,7 @@ final class BroadcastLink {
     List<Value> requests = batch.stream().map(each -> each.command.request()).toList();
     turn.send(
         directory.peer(receiver), new BroadcastMessage.Requests(run, batchNumber(), requests));
-    long wait = Math.clamp(turn.nanos() - sentNanos, FIRST_REPEAT_NANOS, SILENCE_NANOS / 3);
+    long wait = BACKOFF.afterNanos(turn.nanos() - sentNanos);
     turn.wakeAt(new BroadcastAlarm(receiver), turn.nanos() + wait);
   }
 

@@ -5,6 +5,7 @@ import io.trefoil.core.listing.protocol.ListingAlarm.RepeatDue;
 import io.trefoil.core.listing.protocol.ListingMessage.HeldKeys;
 import io.trefoil.core.listing.protocol.ListingMessage.ListKeys;
 import io.trefoil.core.listing.protocol.ListingTurn;
+import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -27,11 +28,8 @@ import java.util.Set;
 /// wait for partitions that have too few live voters for a quorum.
 public final class KeyLister {
 
-  /// The pause before the voters that have not answered are asked again. It doubles with each
-  /// repetition, [#DOUBLINGS] times at most.
-  private static final long FIRST_REPEAT_NANOS = 100_000_000;
-
-  private static final int DOUBLINGS = 3;
+  /// The pause before the voters that have not answered are asked again.
+  private static final Backoff BACKOFF = new Backoff(100_000_000, 800_000_000);
 
   /// Added to each voter's share of a page; see [#shareOf].
   private static final int EXTRA_KEYS = 16;
@@ -166,7 +164,7 @@ public final class KeyLister {
         turn.send(directory.peer(voter), question);
       }
     }
-    long pause = FIRST_REPEAT_NANOS << Math.min(listing.repeats, DOUBLINGS);
+    long pause = BACKOFF.afterRepeats(listing.repeats);
     long due = Math.min(turn.nanos() + pause, listing.deadlineNanos);
     turn.wakeAt(new RepeatDue(listing.number), due);
   }

@@ -1,5 +1,6 @@
 package io.trefoil.core.snapshot.reader;
 
+import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
@@ -23,13 +24,11 @@ public final class SnapshotReader {
   /// How many pages are built at once. Further requests are refused as overloaded.
   private static final int MAX_PAGES = 16;
 
-  /// The wait before a question is repeated. It doubles each time.
-  private static final long FIRST_REPEAT_NANOS = 200_000_000;
-
   /// After this time a page ends with what it has.
   private static final long PAGE_NANOS = 1_000_000_000;
 
   private static final long TIMEOUT_NANOS = SnapshotRequest.TIMEOUT_MILLIS * 1_000_000;
+  private static final Backoff BACKOFF = new Backoff(200_000_000, TIMEOUT_NANOS);
 
   private final LongSupplier numbers;
   private final ClusterDirectory directory;
@@ -68,7 +67,7 @@ public final class SnapshotReader {
         turn.send(directory.peer(question.getKey()), question.getValue());
       }
     }
-    long repeat = turn.nanos() + (FIRST_REPEAT_NANOS << lookup.repeats);
+    long repeat = turn.nanos() + BACKOFF.afterRepeats(lookup.repeats);
     turn.wakeAt(
         new SnapshotAlarm.ReaderDue(lookup.number),
         Math.min(repeat, lookup.page.beganNanos + TIMEOUT_NANOS));

@@ -1,5 +1,6 @@
 package io.trefoil.core.stabilization.client;
 
+import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
@@ -59,12 +60,9 @@ import java.util.function.Consumer;
 /// removed while the session is open ([LocalReplicas#copying]).
 public final class SyncClient {
 
-  /// The wait before a request is first repeated. It is longer than a busy source needs, because a
-  /// repetition that crosses the answer makes the source send the page twice.
-  private static final long FIRST_REPEAT_MILLIS = 200;
-
-  /// How often the wait doubles, which gives 200, 400 and 800 ms, and then 1.6 s.
-  private static final int DOUBLINGS = 3;
+  /// Even the first wait is longer than a busy source needs, because a repetition that crosses the
+  /// answer makes the source send the page twice.
+  private static final Backoff BACKOFF = new Backoff(200_000_000, 1_600_000_000);
 
   /// After this many timeouts, the session fails if membership considers the source unreachable.
   private static final int REPEATS_TO_UNREACHABLE = 2;
@@ -400,8 +398,8 @@ public final class SyncClient {
       case Reading _, Installing _ ->
           Check.that(false, "a session that reads or installs asks no question");
     }
-    long millis = FIRST_REPEAT_MILLIS << Math.min(session.repeats, DOUBLINGS);
-    turn.wake(new RepeatDue(session.number), Duration.ofMillis(millis));
+    turn.wakeAt(
+        new RepeatDue(session.number), turn.nanos() + BACKOFF.afterRepeats(session.repeats));
   }
 
   private Compare question(SyncSession session, Comparing step) {
