@@ -76,10 +76,9 @@ final class Intake {
       this.request = request;
     }
 
-    /// A client that retries without a pause waits longer, or refusals would use up the processor.
     boolean isLate(long nanos) {
-      return nanos - arrivedNanos
-          > request.maxWait().toNanos() / 4 * (ticket.followsRefusal() ? 7 : 4);
+      long maxWaitNanos = request.maxWait().toNanos();
+      return nanos - arrivedNanos > Math.max(maxWaitNanos, ticket.refusalDelayNanos(maxWaitNanos));
     }
   }
 

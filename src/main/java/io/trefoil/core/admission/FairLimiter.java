@@ -129,9 +129,10 @@ public final class FairLimiter<T> {
       return hasBegun;
     }
 
-    /// Whether the work came right after a refusal on the same connection, without a pause.
-    public boolean followsRefusal() {
-      return followsRefusal;
+    /// The least age at which work that may wait for `maxWaitNanos` is refused. It is 0 unless the
+    /// connection has retried without a pause: then quick refusals would use up the processor.
+    public long refusalDelayNanos(long maxWaitNanos) {
+      return followsRefusal ? maxWaitNanos / 4 * 7 : 0;
     }
 
     /// For how long the work has held its slots; 0 if it holds none.

@@ -101,14 +101,14 @@ class FairLimiterTest {
   }
 
   @Test
-  void itKnowsWhoRetriesWithoutAPause() {
+  void whoRetriesWithoutAPauseIsRefusedLater() {
     add("a1").close(true, now);
     add("b1").close(true, now);
     limiter.sweep(_ -> true, now);
 
-    assertTrue(add("a1 at once").followsRefusal());
+    assertEquals(700, add("a1 at once").refusalDelayNanos(400));
     now += SECOND;
-    assertFalse(add("b1 later").followsRefusal());
+    assertEquals(0, add("b1 later").refusalDelayNanos(400));
   }
 
   @Test

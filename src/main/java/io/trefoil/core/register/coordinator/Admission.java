@@ -242,9 +242,8 @@ public final class Admission {
   }
 
   private boolean isRefusalDue(Call call, RegisterTurn turn) {
-    return call.ticket.followsRefusal() && !call.source.hasLeft()
-        ? call.ageNanos(turn) >= call.maxWaitNanos / 4 * 7
-        : !mayStillBegin(call, turn);
+    long delay = call.source.hasLeft() ? 0 : call.ticket.refusalDelayNanos(call.maxWaitNanos);
+    return call.ageNanos(turn) >= delay && !mayStillBegin(call, turn);
   }
 
   private void begin(Call call, RegisterTurn turn) {
