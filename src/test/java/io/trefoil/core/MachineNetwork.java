@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /// Hosts that all run the same protocol's machine, in virtual time and one thread. Each has an
 /// address, a disk and a clock that outlive its process. The same seed gives the same run.
@@ -393,6 +394,16 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
       for (int copy = 0; copy < copies; copy++) {
         after(Duration.ofNanos(delays[copy]), () -> deliver(packet));
       }
+    }
+
+    /// Like an alarm, but for the host itself. The work is told how many nanoseconds it is late.
+    protected final void setTimer(Duration after, LongConsumer work) {
+      long due = nanos + after.toNanos();
+      long run = runs;
+      add(
+          due,
+          number,
+          () -> machine.isPresent() && run == runs && whenAwake(1, () -> work.accept(nanos - due)));
     }
 
     private void wake(A alarm, Duration after) {

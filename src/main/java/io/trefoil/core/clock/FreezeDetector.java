@@ -34,17 +34,19 @@ public final class FreezeDetector {
 
   private boolean isWorking;
   private Now last = new Now(0, 0);
+  private Now lastThaw = new Now(Long.MIN_VALUE, 0);
   private long stalledMillis;
   private long thawedMillis;
   private long aftermathUntil;
 
   /// Records that the process handles an input now.
   ///
-  /// @return whether this ends a freeze
-  public boolean observe(Now now) {
-    long idle = now.nanosSince(last) / 1_000_000;
-    boolean stoodStill = isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS;
-    if (stoodStill) {
+  /// @return the nanoseconds since the previous input
+  public long observe(Now now) {
+    long idleNanos = now.nanosSince(last);
+    long idle = idleNanos / 1_000_000;
+    if (isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS) {
+      lastThaw = now;
       // The requests of a longer freeze may still be waiting when a short one interrupts their
       // handling.
       if (!mayHaveBacklog() || idle >= stalledMillis) {
@@ -55,7 +57,12 @@ public final class FreezeDetector {
     }
     isWorking = true;
     last = now;
-    return stoodStill;
+    return idleNanos;
+  }
+
+  /// When the process last continued after a freeze; before all other times if there was none.
+  public Now lastThaw() {
+    return lastThaw;
   }
 
   /// Records how late a pulse was. After a freeze, a late pulse extends the period in which

@@ -9,9 +9,12 @@ import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
 import io.trefoil.core.watch.protocol.WatchAlarm;
 
-/// An alarm of a node: the alarm of one of its machines, wrapped so that it can be routed back to
-/// that machine.
+/// An alarm of a node: its pulse, or the alarm of one of its machines, wrapped so that it can be
+/// routed back to that machine.
 public sealed interface Alarm {
+
+  /// A regular tick. If it fires late, the process was frozen or is overloaded.
+  record PulseDue() implements Alarm {}
 
   /// An alarm of the membership protocol.
   record OfMembership(MembershipAlarm alarm) implements Alarm {

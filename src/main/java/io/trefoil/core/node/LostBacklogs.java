@@ -33,8 +33,11 @@ final class LostBacklogs {
     }
   }
 
-  /// Whether one of the processes of that time has ended since the last call.
+  /// Whether one of the processes of that time has ended since the last call. Call this regularly.
   boolean takeLoss(Now now) {
+    if (membership.isIsolated()) {
+      interrupted(now);
+    }
     if (now.nanos() > untilNanos) {
       senders.clear();
     }

@@ -87,6 +87,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private final long cluster;
   private final Peer self;
   private final HybridClock clock;
+  private final FreezeDetector freezes = new FreezeDetector();
   private final PacketFilter filter;
   private final CloneFilter clones;
   private final Swim membership;
@@ -165,7 +166,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     this.pacer = new Pacer(settings.copyPolicy().percent(), settings.copyPolicy().bytesPerSecond());
     this.registers =
         new RegisterMachine(
-            self.id(), directory, clock, chance.of("register"), pacer, forRegisters);
+            self.id(), directory, clock, freezes, chance.of("register"), pacer, forRegisters);
     recoveredState.damaged().forEach(registers::damage);
     var copying = StabilizationSettings.of(recoveredState.run(), settings.copyPolicy(), rules);
     this.stabilizer = new Stabilizer(self.id(), directory, registers, pacer, copying);
@@ -337,7 +338,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
     NodeTurn turn = new NodeTurn(now, out);
     registers.begin(now, EffectAdapter.REGISTERS.to(turn));
-    if (now.nanos() - last.nanos() > 3 * FreezeDetector.PULSE.toNanos()) {
+    if (freezes.observe(now) > 3 * FreezeDetector.PULSE.toNanos()) {
       backlogs.interrupted(now);
     }
     last = now;
@@ -378,13 +379,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   private void take(Input<Envelope, Alarm> input, NodeTurn turn) {
     switch (input) {
       case Input.Heard(Peer from, Envelope envelope) -> heard(from, envelope, turn);
-      case Input.Fired(Alarm alarm, long late) -> {
-        fired(alarm, late, turn);
-        if (alarm instanceof Alarm.OfRegister(RegisterAlarm.PulseDue _)) {
-          assessSpeed(turn.now);
-          reportLostBroadcasts(turn);
-        }
-      }
+      case Input.Fired(Alarm alarm, long late) -> fired(alarm, late, turn);
       case Input.Told(Notice.WarmedUp _) -> slowStart.warmedUp();
       case Input.Persisted(long requestId) -> persisted(requestId, turn);
       case Input.Fetched(long requestId, var register) ->
@@ -500,6 +495,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
 
   private void fired(Alarm alarm, long late, NodeTurn turn) {
     switch (alarm) {
+      case Alarm.PulseDue _ -> pulse(late, turn);
       case Alarm.OfMembership(var inner) -> toMembership(new Input.Fired<>(inner, late), turn);
       case Alarm.OfMap(var inner) -> toMap(new Input.Fired<>(inner, late), turn);
       case Alarm.OfRegister(var inner) -> toRegisters(new Input.Fired<>(inner, late), turn);
@@ -508,6 +504,16 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Alarm.OfBroadcast(var inner) -> toBroadcasts(new Input.Fired<>(inner, late), turn);
       case Alarm.OfSnapshot(var inner) -> toSnapshots(new Input.Fired<>(inner, late), turn);
       case Alarm.OfWatch(var inner) -> toWatches(new Input.Fired<>(inner, late), turn);
+    }
+  }
+
+  private void pulse(long lateNanos, NodeTurn turn) {
+    freezes.pulsed(lateNanos);
+    turn.emit(new Effect.Wake<>(new Alarm.PulseDue(), FreezeDetector.PULSE));
+    registers.pulse();
+    assessSpeed(turn.now);
+    if (backlogs.takeLoss(turn.now)) {
+      turn.announce(new Event.BroadcastsHeard(0, id(), List.of(BroadcastMessage.GAP)));
     }
   }
 
@@ -547,12 +553,13 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   }
 
   private void told(Notice notice, NodeTurn turn) {
-    if (notice instanceof Notice.Started) {
-      clones.started(turn.now);
-    }
     toMembership(new Input.Told<>(notice), turn);
     toMap(new Input.Told<>(notice), turn);
     toRegisters(new Input.Told<>(notice), turn);
+    if (notice instanceof Notice.Started) {
+      clones.started(turn.now);
+      turn.emit(new Effect.Wake<>(new Alarm.PulseDue(), FreezeDetector.PULSE));
+    }
     toStabilizer(new Input.Told<>(notice), turn);
     toListings(new Input.Told<>(notice), turn);
     toWatches(new Input.Told<>(notice), turn);
@@ -591,15 +598,6 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     while (!snapshots.isPaused() && !heldVotes.isEmpty()) {
       var vote = heldVotes.remove();
       turn.send(vote.getKey(), vote.getValue());
-    }
-  }
-
-  private void reportLostBroadcasts(NodeTurn turn) {
-    if (membership.isIsolated()) {
-      backlogs.interrupted(turn.now);
-    }
-    if (backlogs.takeLoss(turn.now)) {
-      turn.announce(new Event.BroadcastsHeard(0, id(), List.of(BroadcastMessage.GAP)));
     }
   }
 

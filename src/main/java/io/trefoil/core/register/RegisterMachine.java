@@ -124,7 +124,7 @@ public final class RegisterMachine
   private final Retention retention;
   private final TombstoneCollector collector;
   private final ReplicaTable replicaTable;
-  private final FreezeDetector freezeDetector = new FreezeDetector();
+  private final FreezeDetector freezeDetector;
   private final Set<Rule> rules;
   private final Pacer pacer;
 
@@ -134,15 +134,18 @@ public final class RegisterMachine
   /// @param self this node
   /// @param directory the voters of each partition, and which nodes are alive
   /// @param clock gives the cluster time and unique ballots
+  /// @param freezeDetector is fed by the node, which also calls [#pulse]
   /// @param random for the proposer's backoff after it was outbid
   /// @param pacer limits the share of time for background work while there are clients
   public RegisterMachine(
       NodeId self,
       ClusterDirectory directory,
       HybridClock clock,
+      FreezeDetector freezeDetector,
       RandomGenerator random,
       Pacer pacer,
       RegisterSettings settings) {
+    this.freezeDetector = freezeDetector;
     this.pacer = pacer;
     this.rules = settings.rules();
     RegisterMemory memory = settings.memory();
@@ -168,7 +171,7 @@ public final class RegisterMachine
             collector,
             retention,
             displaced);
-    this.trips = new RoundTrips(self, directory, clock, rules);
+    this.trips = new RoundTrips(self, directory, clock, freezeDetector, rules);
     this.settler = new SettleBatcher(directory);
     var context =
         new ProposerContext(
@@ -297,9 +300,13 @@ public final class RegisterMachine
   /// methods of this class that have no such parameters.
   public void begin(Now now, Sink<RegisterMessage, RegisterAlarm, RegisterWrite> out) {
     turn = new RegisterTurn(now, out);
-    if (freezeDetector.observe(now)) {
-      trips.thawed(now);
-    }
+  }
+
+  /// Handles the node's regular tick. Call [#begin] first.
+  public void pulse() {
+    trips.pulsed(turn.now());
+    retention.observe(turn.now());
+    proceed();
   }
 
   @Override
@@ -418,7 +425,7 @@ public final class RegisterMachine
     begin(now, out);
     switch (input) {
       case Input.Heard(Peer from, RegisterMessage message) -> heard(from, message);
-      case Input.Fired(RegisterAlarm alarm, long lateNanos) -> fired(alarm, lateNanos);
+      case Input.Fired(RegisterAlarm alarm, _) -> fired(alarm);
       case Input.Persisted(long requestId) -> store.persisted(requestId, turn);
       case Input.Fetched(long requestId, var register) -> store.fetched(requestId, register, turn);
       case Input.Scanned(long requestId, var registers, boolean last) ->
@@ -430,6 +437,10 @@ public final class RegisterMachine
           Check.that(false, "listings and snapshots have their own machines");
       case Input.Told(Notice notice) -> told(notice);
     }
+    proceed();
+  }
+
+  private void proceed() {
     do {
       admission.proceed(turn);
     } while (steps.proceed(turn));
@@ -502,7 +513,7 @@ public final class RegisterMachine
     }
   }
 
-  private void fired(RegisterAlarm alarm, long lateNanos) {
+  private void fired(RegisterAlarm alarm) {
     switch (alarm) {
       case RegisterAlarm.RepeatDue(RoundId id) -> trips.due(id, turn);
       case RegisterAlarm.AdmissionDue _ -> admission.due(turn);
@@ -518,12 +529,6 @@ public final class RegisterMachine
       case RegisterAlarm.SweepDue _ -> expirySweeper.due(turn);
       case RegisterAlarm.OrphansDue _ -> orphanSweeper.due(turn);
       case RegisterAlarm.BacklogDue _ -> pendingRepair.backlogDue(turn);
-      case RegisterAlarm.PulseDue due -> {
-        freezeDetector.pulsed(lateNanos);
-        trips.pulsed(turn.now());
-        retention.observe(turn.now());
-        turn.wake(due, FreezeDetector.PULSE);
-      }
       case RegisterAlarm.RepairDue due -> {
         turn.wake(due, PendingRepair.EVERY);
         pendingRepair.repairDue(turn);
@@ -540,7 +545,6 @@ public final class RegisterMachine
         retention.observe(turn.now());
         partitionReplicas.adopt(turn);
         turn.wake(new RegisterAlarm.RepairDue(), PendingRepair.EVERY);
-        turn.wake(new RegisterAlarm.PulseDue(), FreezeDetector.PULSE);
       }
       case Notice.MapAdopted _ -> {
         partitionReplicas.adopt(turn);

@@ -75,7 +75,7 @@ public final class Trace implements Observer {
     return switch (alarm) {
       case Alarm.OfMembership _ -> 1;
       case Alarm.OfMap _ -> 2;
-      case Alarm.OfRegister _ -> 3;
+      case Alarm.OfRegister _, Alarm.PulseDue _ -> 3;
       case Alarm.OfStabilization _ -> 4;
       case Alarm.OfListing _ -> 5;
       case Alarm.OfWatch _ -> 6;

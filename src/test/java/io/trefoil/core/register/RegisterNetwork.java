@@ -1,6 +1,5 @@
 package io.trefoil.core.register;
 
-import io.trefoil.core.MachineNetwork;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
@@ -29,7 +28,6 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
-import io.trefoil.simulation.world.Host;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -42,8 +40,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Register machines with one partition and without links. Writes are durable at once.
-final class RegisterNetwork
-    extends MachineNetwork<RegisterMessage, RegisterAlarm, RegisterWrite, RegisterMachine> {
+final class RegisterNetwork extends PulsedNetwork {
 
   /// How long a write to any disk takes.
   long syncMillis;
@@ -161,7 +158,7 @@ final class RegisterNetwork
   }
 
   /// One node, its disk, and what it knows of the others.
-  final class Site extends Host implements SinglePartition {
+  final class Site extends PulsedHost implements SinglePartition {
     private final RegisterTable disk = new RegisterTable();
     private final Map<Integer, PartitionReplica> replicas = new LinkedHashMap<>();
     private ReplicaSet voters = ReplicaSet.of(1, List.of(id(0), id(1), id(2)));
@@ -191,7 +188,7 @@ final class RegisterNetwork
               rules);
       clock = new HybridClock(id, runs);
       return new RegisterMachine(
-          id, this, clock, random.split(), new Pacer(sharePercent, 1), settings);
+          id, this, clock, freezes, random.split(), new Pacer(sharePercent, 1), settings);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.trefoil.core.register;
 
-import io.trefoil.core.MachineNetwork;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
@@ -34,7 +33,6 @@ import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.simulation.history.History;
-import io.trefoil.simulation.world.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,8 +52,7 @@ import java.util.stream.Stream;
 /// with every message lost, doubled and reordered at will, disks that sync late, crashes that lose
 /// what was not synced, clocks that differ. Far denser in bad luck than a simulated cluster, and
 /// far faster, because nothing else runs.
-final class Turmoil
-    extends MachineNetwork<RegisterMessage, RegisterAlarm, RegisterWrite, RegisterMachine> {
+final class Turmoil extends PulsedNetwork {
 
   private static final Key KEY = new Key("k");
   private static final List<Key> KEYS = List.of(KEY, new Key("l"), new Key("m"));
@@ -374,7 +371,7 @@ final class Turmoil
     return sites.get((int) node.bits() - 1);
   }
 
-  private final class Site extends Host implements SinglePartition {
+  private final class Site extends PulsedHost implements SinglePartition {
     private Disk disk = Disk.EMPTY;
     private ReplicaSet view = newest;
     private long installing;
@@ -397,7 +394,7 @@ final class Turmoil
               new ToyInterpreter(),
               rules);
       return new RegisterMachine(
-          id, this, new HybridClock(id, runs), random.split(), new Pacer(50, 1), settings);
+          id, this, new HybridClock(id, runs), freezes, random.split(), new Pacer(50, 1), settings);
     }
 
     /// Nothing expires here.
@@ -498,11 +495,24 @@ final class Turmoil
 
     @Override
     protected void perform(Effect<RegisterMessage, RegisterAlarm, RegisterWrite> effect) {
-      boolean isPulse = effect instanceof Effect.Wake(RegisterAlarm.PulseDue _, _);
       boolean isRepair = effect instanceof Effect.Wake(RegisterAlarm.RepairDue _, _);
-      if ((moves || !isRepair) && (isRepeating || !isPulse)) {
+      if (moves || !isRepair) {
         super.perform(effect);
       }
+    }
+
+    @Override
+    void awaitPulse() {
+      if (isRepeating) {
+        super.awaitPulse();
+      }
+    }
+
+    @Override
+    void pulse(long lateNanos) {
+      hasPulsed = true;
+      super.pulse(lateNanos);
+      takeDurableRequestId();
     }
 
     /// One sync makes several writes durable, but not always all.
@@ -569,7 +579,6 @@ final class Turmoil
 
     @Override
     public void take(Input<RegisterMessage, RegisterAlarm> input) {
-      hasPulsed |= input instanceof Input.Fired(RegisterAlarm.PulseDue _, _);
       super.take(input);
       takeDurableRequestId();
     }

@@ -30,9 +30,6 @@ public sealed interface RegisterAlarm {
   /// Registers from another voter that could not be installed yet must be tried again.
   record MergeDue() implements RegisterAlarm {}
 
-  /// A regular tick. If it fires late, the process was frozen or is overloaded.
-  record PulseDue() implements RegisterAlarm {}
-
   /// The tick, once a second, that looks for old pending keys, orphans and expired values.
   record RepairDue() implements RegisterAlarm {}
 

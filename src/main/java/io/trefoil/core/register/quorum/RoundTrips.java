@@ -1,6 +1,7 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
@@ -29,16 +30,17 @@ public final class RoundTrips {
 
   private final ClusterDirectory directory;
   private final HybridClock clock;
+  private final FreezeDetector freezes;
   private final Set<Rule> rules;
   private final AnswerTimes answerTimes = new AnswerTimes();
   private final VoterWindows windows;
   private final LiveVoters live;
   private final Map<Long, RoundTrip> open = new LinkedHashMap<>();
-  private Now thaw = new Now(Long.MIN_VALUE, 0);
 
-  public RoundTrips(NodeId self, ClusterDirectory directory, HybridClock clock, Set<Rule> rules) {
+  public RoundTrips(NodeId self, ClusterDirectory directory, HybridClock clock, FreezeDetector freezes, Set<Rule> rules) {
     this.directory = directory;
     this.clock = clock;
+    this.freezes = freezes;
     this.rules = rules;
     this.windows = new VoterWindows(self, answerTimes);
     this.live = new LiveVoters(self, directory, answerTimes, windows, rules);
@@ -134,15 +136,11 @@ public final class RoundTrips {
     return clock.wallMillis(now);
   }
 
-  /// Notes that this process continues after it was paused or suspended.
-  public void thawed(Now now) {
-    thaw = now;
-  }
-
   /// Whether a deadline has passed. After a suspension only the wall clock shows that, and the wall
   /// clock may be set back afterwards. So a deadline that had passed when the process continued
   /// stays passed.
   public boolean isOver(Deadline deadline, Now now) {
+    Now thaw = freezes.lastThaw();
     return deadline.isOver(now) || deadline.sinceNanos() <= thaw.nanos() && deadline.isOver(thaw);
   }
 
