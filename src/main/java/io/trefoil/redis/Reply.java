@@ -69,11 +69,6 @@ public sealed interface Reply {
 
   /// A reply that is already in the client's protocol.
   record Encoded(Bytes bytes) implements Reply {
-    /// Whether it is an error.
-    public boolean isError() {
-      return bytes.array()[0] == '-';
-    }
-
     /// The text of a status or an error, or the digits of an integer.
     public String line() {
       return new String(bytes.array(), 1, bytes.length() - 3, StandardCharsets.UTF_8);

@@ -22,8 +22,13 @@ final class ScaleTable {
     Duration min = Duration.ofMillis(Integer.parseInt(args[3]));
     int opinions = Integer.parseInt(args[4]);
     int amount = Integer.parseInt(args[5]);
-    MembershipSettings settings =
-        MembershipSettings.DEFAULT.withSuspicionMin(min).withSecondProbes(opinions);
+    MembershipSettings usual = MembershipSettings.DEFAULT;
+    var suspicion =
+        new MembershipSettings.SuspicionSettings(
+            min, usual.suspicion().spread(), usual.suspicion().confirmations(), opinions);
+    var settings =
+        new MembershipSettings(
+            usual.period(), usual.probe(), suspicion, usual.gossip(), usual.repair());
     long began = System.nanoTime();
     MembershipNetwork cluster = MembershipNetwork.of(nodes, 1, settings);
     cluster.lose(loss);

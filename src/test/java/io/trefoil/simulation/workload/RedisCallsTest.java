@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Condition;
-import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.MemoryKeys;
 import io.trefoil.redis.program.Program;
 import io.trefoil.redis.program.ProgramCodec;
@@ -26,7 +25,7 @@ class RedisCallsTest {
       Program program = ProgramCodec.program(call.program()).program();
       Program.Result result = keys.run(program, 0);
       MemoryKeys.replies(result).stream()
-          .filter(Reply.Encoded::isError)
+          .filter(reply -> reply.bytes().array()[0] == '-')
           .forEach(
               error ->
                   assertTrue(error.line().matches(".*(WRONGTYPE|not an integer).*"), error.line()));

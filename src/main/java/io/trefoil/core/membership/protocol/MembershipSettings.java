@@ -136,18 +136,9 @@ public record MembershipSettings(
 
   /// The same with another shortest suspicion.
   public MembershipSettings withSuspicionMin(Duration newMin) {
-    return with(
+    var newSuspicion =
         new SuspicionSettings(
-            newMin, suspicion.spread, suspicion.confirmations, suspicion.secondProbes));
-  }
-
-  /// The same with another number of second probes; 0 for none.
-  public MembershipSettings withSecondProbes(int newProbes) {
-    return with(
-        new SuspicionSettings(suspicion.min, suspicion.spread, suspicion.confirmations, newProbes));
-  }
-
-  private MembershipSettings with(SuspicionSettings newSuspicion) {
+            newMin, suspicion.spread, suspicion.confirmations, suspicion.secondProbes);
     return new MembershipSettings(period, probe, newSuspicion, gossip, repair);
   }
 
