@@ -93,7 +93,7 @@ class SlowStartTest {
     assertEquals(Optional.empty(), refusalToStop(2));
   }
 
-  @RuleTest(Rule.SPARE_ON_REQUEST)
+  @RuleTest(Rule.DEPRIORITIZE_ON_REQUEST)
   void oneSlowLinkDoesNotSlowDownTheOtherNodes(Set<Rule> rules) {
     begin(rules);
     delayLinksOf(2, 30);
@@ -167,7 +167,7 @@ class SlowStartTest {
                     .node(0)
                     .membership()
                     .responsivenessOf(cluster.node(n).id())
-                    .asksToBeSpared())
+                    .isDeprioritized())
         .boxed()
         .toList();
   }

@@ -1,6 +1,6 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.Lane;
+import io.trefoil.client.http.BoundedExecutor;
 import io.trefoil.client.http.Transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,11 +38,11 @@ final class AsyncCalls {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Transport::newThread);
   private final int limit;
-  private final Lane workers;
+  private final BoundedExecutor workers;
 
   AsyncCalls(int limit) {
     this.limit = limit;
-    this.workers = new Lane(() -> limit, threads);
+    this.workers = new BoundedExecutor(() -> limit, threads);
     timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     timer.allowCoreThreadTimeOut(true);
     timer.setRemoveOnCancelPolicy(true);

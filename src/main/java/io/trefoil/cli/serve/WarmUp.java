@@ -77,7 +77,7 @@ final class WarmUp {
   private final int respPort;
   private final String token;
   private final boolean needsCertificate;
-  private final Promptness promptness = new Promptness();
+  private final WarmUpCriterion criterion = new WarmUpCriterion();
 
   @Inject
   WarmUp(
@@ -116,7 +116,7 @@ final class WarmUp {
         long before = compilerMillis();
         Thread.sleep(ROUND);
 
-        status.setWarm(promptness.endRound(compilerMillis() - before));
+        status.setWarm(criterion.endRound(compilerMillis() - before));
       }
       status.setWarm(true);
     } catch (InterruptedException _) {
@@ -208,7 +208,7 @@ final class WarmUp {
   /// practice.
   private void answered(Kind kind, long beganNanos) {
     if (status.readiness().canServe()) {
-      promptness.answered(kind, System.nanoTime() - beganNanos);
+      criterion.answered(kind, System.nanoTime() - beganNanos);
     } else {
       LockSupport.parkNanos(POLL.toNanos());
     }

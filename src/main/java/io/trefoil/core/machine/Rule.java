@@ -76,7 +76,7 @@ public enum Rule {
 
   /// A node that says that it is starting or far away proposes, and is asked first, only if it is
   /// needed. Otherwise it slows down the clients of all other nodes.
-  SPARE_ON_REQUEST,
+  DEPRIORITIZE_ON_REQUEST,
 
   /// A member that answers questions about keys is not suspected or declared dead, even if its
   /// pings are late. Otherwise overload would look like a failure.

@@ -208,7 +208,7 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     describe(self().metadata().with(epoch, diskUse));
   }
 
-  /// Publishes whether this node should be spared.
+  /// Publishes whether this node should be deprioritized.
   public void describe(Responsiveness own) {
     describe(self().metadata().with(own));
   }

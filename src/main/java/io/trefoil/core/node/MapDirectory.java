@@ -72,8 +72,8 @@ final class MapDirectory implements ClusterDirectory {
   }
 
   @Override
-  public boolean asksToBeSpared(NodeId node) {
-    return membership.responsivenessOf(node).asksToBeSpared();
+  public boolean isDeprioritized(NodeId node) {
+    return membership.responsivenessOf(node).isDeprioritized();
   }
 
   /// Whether the map lists this node as a member that is not joining.

@@ -601,7 +601,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     }
   }
 
-  /// Decides whether this node asks the others to spare it.
+  /// Decides whether this node asks the others to deprioritize it.
   private void assessSpeed(Now now) {
     maps.map().ifPresent(map -> slowStart.update(map, directory.mayVote(now), now));
     pacer.ignoreVotes(slowStart.isCatchingUpAside());

@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 /// @param silent the names of the live members that were asked for their load, and have not
 ///   answered in time
 /// @param starting the names of the live members that have just started, and are not ready yet
-/// @param far the names of the live members that are spared because of a slow link
+/// @param far the names of the live members that are deprioritized because of a slow link
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
 /// @param busiest how much of the last minute's load came from one key, and from one client

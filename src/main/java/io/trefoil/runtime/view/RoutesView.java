@@ -23,18 +23,18 @@ public record RoutesView(String cluster, List<LiveMember> nodes, List<Integer> p
   /// @param address where clients reach it, as for `--endpoints`; empty if it serves none
   public record LiveMember(String name, String address) {}
 
-  /// Chooses as coordinators usually do: the first live voter that does not ask to be spared.
+  /// Chooses as coordinators usually do: the first live voter that is not deprioritized.
   ///
   /// @param live what the reachable members of the map say about themselves
   public static RoutesView of(ClusterMap map, List<Claim> live) {
     List<NodeId> ids = live.stream().map(Claim::subject).toList();
-    Comparator<Integer> sparedLast =
-        Comparator.comparing(i -> live.get(i).metadata().responsiveness().asksToBeSpared());
+    Comparator<Integer> deprioritizedLast =
+        Comparator.comparing(i -> live.get(i).metadata().responsiveness().isDeprioritized());
     Function<ReplicaSet, Integer> proposer =
         set -> {
           List<NodeId> voters = set.where(ids::contains);
           return Quorum.isMet(set, voters)
-              ? voters.stream().map(ids::indexOf).min(sparedLast).orElseThrow()
+              ? voters.stream().map(ids::indexOf).min(deprioritizedLast).orElseThrow()
               : -1;
         };
     return new RoutesView(

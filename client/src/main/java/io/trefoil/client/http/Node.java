@@ -65,7 +65,7 @@ final class Node {
   final String cluster;
 
   /** Limits the requests that are open at this node, each of which needs a connection. */
-  final Lane lane;
+  final BoundedExecutor requests;
 
   /** The name of the member that answered the last probe; empty text before the first answer. */
   volatile String name = "";
@@ -107,17 +107,17 @@ final class Node {
   private long pauseNanos;
 
   Node(URI endpoint, Function<Node, CompletableFuture<Sign>> prober) {
-    this(endpoint, endpoint, "", new Lane(() -> 1, Runnable::run), prober);
+    this(endpoint, endpoint, "", new BoundedExecutor(() -> 1, Runnable::run), prober);
   }
 
   Node(
       URI endpoint,
       URI configured,
       String cluster,
-      Lane lane,
+      BoundedExecutor requests,
       Function<Node, CompletableFuture<Sign>> prober) {
     this.cluster = cluster;
-    this.lane = lane;
+    this.requests = requests;
     this.configured = configured;
     this.endpoint = endpoint;
     this.address = endpoint;

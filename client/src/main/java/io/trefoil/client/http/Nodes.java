@@ -73,7 +73,8 @@ final class Nodes {
    * A request for a key without a quorum keeps its connection for seconds, so such requests get
    * only a few.
    */
-  private final Lane withoutQuorum = new Lane(() -> CONNECTIONS_WITHOUT_QUORUM, threads);
+  private final BoundedExecutor withoutQuorum =
+      new BoundedExecutor(() -> CONNECTIONS_WITHOUT_QUORUM, threads);
 
   private final AtomicInteger nextNode = new AtomicInteger();
   private final AtomicLong latency = new AtomicLong();
@@ -102,7 +103,7 @@ final class Nodes {
         endpoint,
         configured,
         cluster,
-        new Lane(() -> 1 + CONNECTIONS / all.size(), threads),
+        new BoundedExecutor(() -> 1 + CONNECTIONS / all.size(), threads),
         this::probe);
   }
 
@@ -211,12 +212,12 @@ final class Nodes {
         && millis > 0
         && call.body().length <= SMALL_BODY_BYTES
         && !lacksQuorum(call)
-        && node.lane.tryEnter()) {
+        && node.requests.tryEnter()) {
       if (attempt.begin() && attempt.exchange.tryQuickly(millis)) {
-        node.lane.leave();
+        node.requests.leave();
         finish.run();
       } else {
-        node.lane.continueWith(
+        node.requests.continueWith(
             () -> {
               lookUpIfDue(node);
               finish.run();
@@ -231,7 +232,7 @@ final class Nodes {
             finish.run();
           }
         };
-    node.lane.execute(
+    node.requests.execute(
         () -> {
           if (lacksQuorum(call)) {
             // If the deadline cut it off, a clear "not done" would become "unknown".

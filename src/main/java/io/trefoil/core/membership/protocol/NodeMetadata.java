@@ -14,7 +14,7 @@ import io.trefoil.core.model.Address;
 /// @param epoch its map epoch when it published the data; 0 without a map; never decreases
 /// @param diskUse how much of its disk is in use, in per cent; at 100 it takes no new values
 /// @param founding a part of the id that its cluster got when it was founded; 0 without a map
-/// @param responsiveness whether other nodes should spare it
+/// @param responsiveness whether other nodes should deprioritize it
 public record NodeMetadata(
     String name,
     Address address,

@@ -2,7 +2,7 @@ package io.trefoil.core.membership.protocol;
 
 import java.util.List;
 
-/// What a member says about its own speed, so that all other members spare the same ones
+/// What a member says about its own speed, so that all other members deprioritize the same ones
 /// (docs/internals/protocols/overload.md). If each judged by its own measurements, they would
 /// choose different proposers for a key, and these would outbid each other.
 ///
@@ -10,7 +10,7 @@ import java.util.List;
 /// @param isFar whether its distance is much larger than that of most members
 /// @param distanceMillis the round trip within which it reaches a majority, 0 to [#MAX_MILLIS]
 public record Responsiveness(boolean isStarting, boolean isFar, int distanceMillis) {
-  /// A member that needs no sparing, and has measured nothing yet.
+  /// A member that is not deprioritized, and has measured nothing yet.
   public static final Responsiveness USUAL = new Responsiveness(false, false, 0);
 
   /// The largest distance that is published.
@@ -20,7 +20,7 @@ public record Responsiveness(boolean isStarting, boolean isFar, int distanceMill
   private static final int MARGIN_MILLIS = 5;
 
   /// Whether the member should get work only if it is needed.
-  public boolean asksToBeSpared() {
+  public boolean isDeprioritized() {
     return isStarting || isFar;
   }
 

@@ -1,6 +1,6 @@
 package io.trefoil.core.register.coordinator;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Chooses the proposer for a batch: the first voter in ring order that is alive, has not been
-/// silent lately, and does not lag behind the others. Voters that ask to be spared come last. All
+/// silent lately, and does not lag behind the others. Deprioritized voters come last. All
 /// coordinators usually choose the same node, so that a key's proposers do not outbid each other. A
 /// bad choice only costs time, because Paxos is safe with any number of proposers.
 final class ProposerChoice {
 
   /// The minimum timeout for a proposer, which may need several round trips to the voters.
-  private static final long MIN_NANOS = 3 * AnswerTimes.MIN_NANOS;
+  private static final long MIN_NANOS = 3 * RttEstimator.MIN_NANOS;
 
   /// How long a silent proposer is skipped. If it has died, the membership protocol suspects it by
   /// the end of this time.
@@ -31,7 +31,7 @@ final class ProposerChoice {
 
   private final NodeId self;
   private final LiveVoters live;
-  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final RttEstimator rtt = new RttEstimator();
 
   // Times on the monotonic clock. Only nodes that have been proposers for this node have entries.
   private final Map<NodeId, Long> answeredNanos = new LinkedHashMap<>();
@@ -50,19 +50,19 @@ final class ProposerChoice {
   ///
   /// @param tried the proposers that have already had this batch
   NodeId next(Key key, ReplicaSet voters, List<NodeId> tried, Now now) {
-    Optional<NodeId> spared = Optional.empty();
+    Optional<NodeId> deprioritized = Optional.empty();
     if (live.areQuorum(voters)) {
       for (NodeId voter : voters.all()) {
         if (!tried.contains(voter) && isAnswering(voter, now) && !live.lags(voter, voters)) {
           // A starting node must practise being a proposer, too.
-          if (!live.asksToBeSpared(voter) || HiddenKeys.isOfWarmUp(key)) {
+          if (!live.isDeprioritized(voter) || HiddenKeys.isOfWarmUp(key)) {
             return voter;
           }
-          spared = spared.or(() -> Optional.of(voter));
+          deprioritized = deprioritized.or(() -> Optional.of(voter));
         }
       }
     }
-    return spared.orElse(self);
+    return deprioritized.orElse(self);
   }
 
   /// Whether a proposer is alive, and is not being skipped because it was silent.
@@ -73,7 +73,7 @@ final class ProposerChoice {
 
   /// The time within which a proposer normally answers, estimated from its earlier answers.
   long timeoutNanos(NodeId proposer) {
-    return Math.max(MIN_NANOS, answerTimes.timeoutNanos(proposer));
+    return Math.max(MIN_NANOS, rtt.timeoutNanos(proposer));
   }
 
   /// How long to wait for the last proposer in `tried` before the batch is sent again.
@@ -95,7 +95,7 @@ final class ProposerChoice {
   ///
   /// @param sinceNanos when the proposer was sent the batch
   void answered(NodeId proposer, long sinceNanos, Now now) {
-    answerTimes.observe(proposer, now.nanos() - sinceNanos);
+    rtt.observe(proposer, now.nanos() - sinceNanos);
     answeredNanos.put(proposer, now.nanos());
   }
 

@@ -179,7 +179,7 @@ final class KeyQueue implements SlowLane.Waiter {
     RoundTrips trips = context.trips();
     long tripNanos =
         trips.live().nearestQuorumOf(trips.voters(partition)).stream()
-                .mapToLong(trips.answerTimes()::measuredNanos)
+                .mapToLong(trips.rtt()::measuredNanos)
                 .max()
                 .orElseThrow()
             + Value.transferMillis(attempt.valueBytes()) * 1_000_000;
@@ -362,7 +362,7 @@ final class KeyQueue implements SlowLane.Waiter {
       return;
     }
     RoundTrips trips = context.trips();
-    long tripNanos = trips.answerTimes().shortestTimeoutNanos(trips.voters(partition).all());
+    long tripNanos = trips.rtt().shortestTimeoutNanos(trips.voters(partition).all());
     long spreadNanos = tripNanos * Math.min(failuresInARow, MAX_BACKOFF_TRIPS);
     state = State.BACKING_OFF;
     attempt = null;

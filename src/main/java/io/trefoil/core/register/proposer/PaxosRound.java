@@ -246,7 +246,7 @@ final class PaxosRound {
   }
 
   /// A transaction's lock or decision lasts for milliseconds, and its release goes to all voters.
-  /// So unless the round also has a new value, the voters beyond a quorum are spared.
+  /// So unless the round also has a new value, the voters beyond a quorum are left out.
   private Acceptance.Mode modeFor(Record next) {
     if (isFirstWrite) {
       return Acceptance.Mode.FIRST_WRITE;

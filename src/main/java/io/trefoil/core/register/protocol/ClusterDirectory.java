@@ -48,7 +48,7 @@ public interface ClusterDirectory {
   boolean isFull(NodeId node);
 
   /// Whether a node has announced through the membership protocol that it is starting or far away.
-  default boolean asksToBeSpared(NodeId node) {
+  default boolean isDeprioritized(NodeId node) {
     return false;
   }
 }

@@ -1,6 +1,6 @@
 package io.trefoil.core.register.quorum;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.ClusterDirectory;
@@ -23,16 +23,16 @@ public final class LiveVoters {
   private final Predicate<NodeId> isBehind;
   private final Predicate<NodeId> isAlive;
   private final Predicate<NodeId> isFull;
-  private final Predicate<NodeId> asksToBeSpared;
+  private final Predicate<NodeId> isDeprioritized;
 
   /// Sorts voters by how long they take to answer. This node needs no message, so it comes first
-  /// unless its own answers have been late. Other voters that ask to be spared come last.
+  /// unless its own answers have been late. Deprioritized voters come last.
   private final Comparator<NodeId> nearestFirst;
 
   LiveVoters(
       NodeId self,
       ClusterDirectory directory,
-      AnswerTimes answerTimes,
+      RttEstimator rtt,
       VoterWindows windows,
       Set<Rule> rules) {
     boolean spares = rules.contains(Rule.SPARE_SLOW_VOTERS);
@@ -42,16 +42,14 @@ public final class LiveVoters {
     this.directory = directory;
     this.isAlive = voter -> voter.equals(self) || directory.isReachable(voter);
     this.isFull = directory::isFull;
-    this.asksToBeSpared =
-        rules.contains(Rule.SPARE_ON_REQUEST) ? directory::asksToBeSpared : _ -> false;
+    this.isDeprioritized =
+        rules.contains(Rule.DEPRIORITIZE_ON_REQUEST) ? directory::isDeprioritized : _ -> false;
     this.nearestFirst =
         Comparator.comparingLong(
             voter ->
-                voter.equals(self) && !answerTimes.isLate(self)
+                voter.equals(self) && !rtt.isLate(self)
                     ? 0
-                    : asksToBeSpared.test(voter)
-                        ? Long.MAX_VALUE
-                        : answerTimes.timeoutNanos(voter));
+                    : isDeprioritized.test(voter) ? Long.MAX_VALUE : rtt.timeoutNanos(voter));
   }
 
   /// Whether the live voters are a quorum.
@@ -97,14 +95,14 @@ public final class LiveVoters {
   }
 
   /// Whether a node says that it is starting or far away.
-  public boolean asksToBeSpared(NodeId node) {
-    return asksToBeSpared.test(node);
+  public boolean isDeprioritized(NodeId node) {
+    return isDeprioritized.test(node);
   }
 
-  /// Whether this node is a voter, and all voters before it ask to be spared.
+  /// Whether this node is a voter, and all voters before it are deprioritized.
   public boolean isFirstChoice(ReplicaSet voters) {
     for (NodeId voter : voters.all()) {
-      if (voter.equals(self) || !asksToBeSpared(voter)) {
+      if (voter.equals(self) || !isDeprioritized(voter)) {
         return voter.equals(self);
       }
     }

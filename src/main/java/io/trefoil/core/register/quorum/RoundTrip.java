@@ -1,6 +1,6 @@
 package io.trefoil.core.register.quorum;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
@@ -197,9 +197,9 @@ public abstract class RoundTrip {
     overdue.removeIf(
         voter ->
             !asked.contains(voter)
-                || trips.answerTimes().timeoutNanos(voter) > waited
+                || trips.rtt().timeoutNanos(voter) > waited
                 || !trips.seemsLost(voter, id, turn.now()));
-    overdue.forEach(trips.answerTimes()::lost);
+    overdue.forEach(trips.rtt()::lost);
     send(overdue, turn);
     send(takeLeftOut(), turn);
     wake(waitNanos(tally.missing()), turn);
@@ -242,8 +242,8 @@ public abstract class RoundTrip {
   /// limit that doubles at each repetition. A large value gets extra time for its transfer.
   private long waitNanos(List<NodeId> awaited) {
     int doublings = Math.min(repeats, RETRY_DOUBLINGS);
-    long shortest = trips.answerTimes().shortestTimeoutNanos(awaited);
+    long shortest = trips.rtt().shortestTimeoutNanos(awaited);
     long transfer = Value.transferMillis(valueBytes()) * 1_000_000;
-    return Math.max(AnswerTimes.MIN_NANOS << doublings, shortest) + (transfer << doublings);
+    return Math.max(RttEstimator.MIN_NANOS << doublings, shortest) + (transfer << doublings);
   }
 }

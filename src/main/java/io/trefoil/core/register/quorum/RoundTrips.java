@@ -1,8 +1,8 @@
 package io.trefoil.core.register.quorum;
 
-import io.trefoil.core.clock.AnswerTimes;
 import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.clock.HybridClock;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Check;
@@ -32,18 +32,23 @@ public final class RoundTrips {
   private final HybridClock clock;
   private final FreezeDetector freezes;
   private final Set<Rule> rules;
-  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final RttEstimator rtt = new RttEstimator();
   private final VoterWindows windows;
   private final LiveVoters live;
   private final Map<Long, RoundTrip> open = new LinkedHashMap<>();
 
-  public RoundTrips(NodeId self, ClusterDirectory directory, HybridClock clock, FreezeDetector freezes, Set<Rule> rules) {
+  public RoundTrips(
+      NodeId self,
+      ClusterDirectory directory,
+      HybridClock clock,
+      FreezeDetector freezes,
+      Set<Rule> rules) {
     this.directory = directory;
     this.clock = clock;
     this.freezes = freezes;
     this.rules = rules;
-    this.windows = new VoterWindows(self, answerTimes);
-    this.live = new LiveVoters(self, directory, answerTimes, windows, rules);
+    this.windows = new VoterWindows(self, rtt);
+    this.live = new LiveVoters(self, directory, rtt, windows, rules);
   }
 
   /// Passes an answer to its round trip. An answer to a closed one is ignored.
@@ -115,7 +120,7 @@ public final class RoundTrips {
   /// The time within which the nearest quorum of a partition normally answers, in nanoseconds.
   public long quorumTimeoutNanos(int partition) {
     return live.nearestQuorumOf(voters(partition)).stream()
-        .mapToLong(answerTimes::timeoutNanos)
+        .mapToLong(rtt::timeoutNanos)
         .max()
         .orElseThrow();
   }
@@ -127,8 +132,8 @@ public final class RoundTrips {
   }
 
   /// How long each voter takes to answer.
-  public AnswerTimes answerTimes() {
-    return answerTimes;
+  public RttEstimator rtt() {
+    return rtt;
   }
 
   /// The cluster's time, in milliseconds since 1970.

@@ -1,7 +1,7 @@
 package io.trefoil.core.register.quorum;
 
 import io.trefoil.core.admission.AdaptiveLimit;
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.RoundId;
@@ -47,7 +47,7 @@ final class VoterWindows {
   private static final long LOST_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final NodeId self;
-  private final AnswerTimes answerTimes;
+  private final RttEstimator rtt;
   private final Map<NodeId, Window> windows = new LinkedHashMap<>();
 
   /// By what factor answers may exceed the [#TARGET]. If all voters are slow, leaving out one of
@@ -103,10 +103,10 @@ final class VoterWindows {
     }
   }
 
-  /// @param answerTimes learns how long each answer took
-  VoterWindows(NodeId self, AnswerTimes answerTimes) {
+  /// @param rtt learns how long each answer took
+  VoterWindows(NodeId self, RttEstimator rtt) {
     this.self = self;
-    this.answerTimes = answerTimes;
+    this.rtt = rtt;
   }
 
   /// Records a question to a voter, or its repetition.
@@ -139,7 +139,7 @@ final class VoterWindows {
     window.slowestNanos = Math.max(window.slowestNanos, nanos - question.firstNanos);
     window.reachedNanos = Math.max(window.reachedNanos, question.firstNanos);
     if (question.firstNanos == question.lastNanos) {
-      answerTimes.observe(voter, nanos - question.firstNanos);
+      rtt.observe(voter, nanos - question.firstNanos);
     }
   }
 
@@ -150,7 +150,7 @@ final class VoterWindows {
     Question question = window == null ? null : window.open.get(id);
     return question == null
         || window.reachedNanos > question.lastNanos
-        || window.answeredNanos <= nanos - answerTimes.timeoutNanos(voter);
+        || window.answeredNanos <= nanos - rtt.timeoutNanos(voter);
   }
 
   /// Whether a voter has answered a question at or after `sinceNanos`, or may only be slow: its
@@ -168,7 +168,7 @@ final class VoterWindows {
   boolean isAnswering(NodeId voter, long sinceNanos, long nanos) {
     Window window = windows.get(voter);
     return window != null
-        && window.answeredNanos >= Math.min(sinceNanos, nanos - answerTimes.timeoutNanos(voter));
+        && window.answeredNanos >= Math.min(sinceNanos, nanos - rtt.timeoutNanos(voter));
   }
 
   /// Whether a voter is behind, and its window is full now.

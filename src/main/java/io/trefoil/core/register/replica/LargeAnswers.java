@@ -1,6 +1,6 @@
 package io.trefoil.core.register.replica;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Record;
@@ -42,7 +42,7 @@ final class LargeAnswers {
     bytes +=
         answer instanceof RegisterMessage.Promised promise ? promise.dedupState().replyBytes() : 0;
     long transferNanos = Duration.ofMillis(Value.transferMillis(bytes)).toNanos();
-    if (transferNanos < AnswerTimes.MIN_NANOS
+    if (transferNanos < RttEstimator.MIN_NANOS
         || isDue(new Question(to.id(), answer.roundId()), transferNanos, turn.nanos())) {
       turn.send(to, answer);
     }

@@ -3,7 +3,7 @@ package io.trefoil.core.register.quorum;
 import static io.trefoil.core.stabilization.StabilizationNetwork.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
@@ -15,19 +15,15 @@ import org.junit.jupiter.api.Test;
 class LiveVotersTest {
 
   private final StabilizationNetwork net = new StabilizationNetwork(7, 4);
-  private final AnswerTimes answerTimes = new AnswerTimes();
+  private final RttEstimator rtt = new RttEstimator();
   private final LiveVoters live =
       new LiveVoters(
-          new NodeId(1),
-          net.site(1),
-          answerTimes,
-          new VoterWindows(new NodeId(1), answerTimes),
-          Rule.ALL);
+          new NodeId(1), net.site(1), rtt, new VoterWindows(new NodeId(1), rtt), Rule.ALL);
 
   LiveVotersTest() {
     for (int node = 1; node <= 4; node++) {
       net.site(node).start();
-      answerTimes.observe(new NodeId(node), Duration.ofMillis(node <= 2 ? 100 : 1).toNanos());
+      rtt.observe(new NodeId(node), Duration.ofMillis(node <= 2 ? 100 : 1).toNanos());
     }
   }
 
@@ -42,9 +38,9 @@ class LiveVotersTest {
   void aQuorumHasThisNodeUnlessItsLastAnswerIsMissing() {
     ReplicaSet voters = ReplicaSet.of(1, ids(3, 1, 4));
     assertEquals(ids(1, 3), live.nearestQuorumOf(voters));
-    answerTimes.lost(new NodeId(1));
+    rtt.lost(new NodeId(1));
     assertEquals(ids(3, 4), live.nearestQuorumOf(voters));
-    answerTimes.observe(new NodeId(1), Duration.ofMillis(100).toNanos());
+    rtt.observe(new NodeId(1), Duration.ofMillis(100).toNanos());
     assertEquals(ids(1, 3), live.nearestQuorumOf(voters));
   }
 

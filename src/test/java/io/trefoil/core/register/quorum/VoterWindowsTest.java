@@ -3,7 +3,7 @@ package io.trefoil.core.register.quorum;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.clock.AnswerTimes;
+import io.trefoil.core.clock.RttEstimator;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.RoundId;
 import java.util.stream.IntStream;
@@ -15,7 +15,7 @@ class VoterWindowsTest {
   private static final NodeId VOTER = new NodeId(2);
   private static final NodeId OTHER = new NodeId(3);
 
-  private final VoterWindows windows = new VoterWindows(new NodeId(1), new AnswerTimes());
+  private final VoterWindows windows = new VoterWindows(new NodeId(1), new RttEstimator());
 
   @Test
   void aBurstDoesNotFillTheWindowUntilItIsOverdue() {

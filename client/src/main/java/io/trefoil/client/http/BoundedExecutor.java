@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Runs a limited number of tasks at once. The others wait in their order, without a thread.
  * Thread-safe.
  */
-public final class Lane implements Executor {
+public final class BoundedExecutor implements Executor {
   private final IntSupplier limit;
   private final Executor threads;
 
@@ -21,8 +21,8 @@ public final class Lane implements Executor {
   @GuardedBy("this")
   private int running;
 
-  /** Creates a lane. Its limit may change, and must be above 0. */
-  public Lane(IntSupplier limit, Executor threads) {
+  /** Creates an executor. Its limit may change, and must be above 0. */
+  public BoundedExecutor(IntSupplier limit, Executor threads) {
     this.limit = limit;
     this.threads = threads;
   }

@@ -9,7 +9,7 @@ import java.util.Map;
 /// it is sent again. The formula is that of TCP (RFC 6298): the smoothed round-trip time plus four
 /// times its variation, here kept between 20 ms and 2 s. With a fixed timeout, a slow peer would
 /// get every request several times, and become slower still.
-public final class AnswerTimes {
+public final class RttEstimator {
 
   /// The shortest timeout.
   public static final long MIN_NANOS = 20_000_000;

@@ -10,7 +10,7 @@ import java.util.Map;
 /// A request is *late* if it takes much longer than the quickest of its kind, so the distance to
 /// other nodes does not count. A few requests can be prompt while Java is still compiling the code
 /// that many would need. So the compilers must have calmed down as well.
-final class Promptness {
+final class WarmUpCriterion {
   /// What a request may take beyond twice the quickest: one period of a CPU quota.
   private static final long SLACK_NANOS = Duration.ofMillis(100).toNanos();
 

@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.model.NodeId;
 import org.junit.jupiter.api.Test;
 
-class AnswerTimesTest {
+class RttEstimatorTest {
 
   private static final long MILLI = 1_000_000;
   private static final NodeId FAST = new NodeId(1);
   private static final NodeId SLOW = new NodeId(2);
 
-  private final AnswerTimes times = new AnswerTimes();
+  private final RttEstimator times = new RttEstimator();
 
   @Test
   void aPeerThatHasNotAnsweredYetGetsTheFirstTimeout() {
-    assertEquals(AnswerTimes.FIRST_NANOS, times.timeoutNanos(FAST));
+    assertEquals(RttEstimator.FIRST_NANOS, times.timeoutNanos(FAST));
   }
 
   @Test

@@ -6,41 +6,41 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PromptnessTest {
-  private final Promptness promptness = new Promptness();
+class WarmUpCriterionTest {
+  private final WarmUpCriterion criterion = new WarmUpCriterion();
 
   @Test
   void aNodeThatAnswersNothingIsNotWarm() {
-    assertFalse(promptness.endRound(0));
+    assertFalse(criterion.endRound(0));
   }
 
   @Test
   void distanceDoesNotCount() {
     answer("read", 50, 60);
     answer("transaction", 50, 300);
-    assertTrue(promptness.endRound(0));
+    assertTrue(criterion.endRound(0));
   }
 
   @Test
   void lateAnswersKeepANodeColdUntilTheyAreForgotten() {
     answer("read", 50, 1);
     answer("read", 30, 300);
-    assertFalse(promptness.endRound(0));
+    assertFalse(criterion.endRound(0));
     answer("read", 200, 1);
-    assertTrue(promptness.endRound(0));
+    assertTrue(criterion.endRound(0));
   }
 
   @Test
   void aShortRestOfBusyCompilersDoesNotCount() {
     answer("read", 100, 1);
-    assertFalse(promptness.endRound(600));
+    assertFalse(criterion.endRound(600));
     answer("read", 100, 1);
-    assertFalse(promptness.endRound(0));
+    assertFalse(criterion.endRound(0));
     answer("read", 100, 1);
-    assertTrue(promptness.endRound(0));
+    assertTrue(criterion.endRound(0));
   }
 
   private void answer(String kind, int times, long millis) {
-    IntStream.range(0, times).forEach(_ -> promptness.answered(kind, millis * 1_000_000));
+    IntStream.range(0, times).forEach(_ -> criterion.answered(kind, millis * 1_000_000));
   }
 }
