@@ -60,6 +60,14 @@ class ProjectsTest {
     assertEquals(find("pom.xml", quarkus), find(EXAMPLE + "pom.xml", quarkus));
   }
 
+  /// The server compiles the client's sources with its own dependencies.
+  @Test
+  void theClientUsesTheServersHttpCore() throws IOException {
+    assertEquals(
+        find("pom.xml", "<httpcore.version>(.*?)<"),
+        find("client/pom.xml", "httpcore5</artifactId>\\s*<version>(.*?)<"));
+  }
+
   /// The lines without comments and indentation.
   private static List<String> code(String text) {
     return text.lines()
