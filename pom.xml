@@ -585,7 +585,7 @@
         </executions>
       </plugin>
 
-      <!-- The options of Java for a node lie next to the jar, as they do in the image. -->
+      <!-- A node's options of Java and the script for the AOT cache lie next to the jar, as they do in the image. -->
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <version>${resources-plugin.version}</version>
@@ -623,10 +623,8 @@
             </goals>
             <configuration>
               <skip>${trefoil.without-jars}</skip>
-              <executable>${java.home}/bin/java</executable>
-              <quietLogs>true</quietLogs>
-              <outputFile>${project.build.directory}/training.log</outputFile>
-              <commandlineArgs>${trefoil.jvm-flags} -XX:Flags=${project.build.directory}/quarkus-app/java.flags -XX:+UseSerialGC -XX:AOTCacheOutput=${project.build.directory}/quarkus-app/app.aot -jar ${project.build.directory}/quarkus-app/quarkus-run.jar aot-training --data ${project.build.directory}/aot-training</commandlineArgs>
+              <executable>sh</executable>
+              <commandlineArgs>"${project.build.directory}/quarkus-app/record-cache.sh" "${java.home}/bin/java" "${project.build.directory}/quarkus-app/app.aot" ${trefoil.jvm-flags} -XX:+UseSerialGC</commandlineArgs>
             </configuration>
           </execution>
         </executions>

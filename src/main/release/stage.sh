@@ -30,11 +30,9 @@ else
     rm -f "$stage"/runtime/lib/{src.zip,ct.sym,server/classes*.jsa}
   fi
   # A start-up cache fits only the Java that recorded it. Without machine code, it fits any processor.
-  "$stage/runtime/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -XX:Flags="$stage/lib/java.flags" -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
-    -XX:AOTCacheOutput="$stage/lib/app.aot" \
-    -jar "$stage/lib/quarkus-run.jar" aot-training --data target/release/training >target/release/training.log 2>&1 ||
-    { cat target/release/training.log >&2 && exit 1; }
+  sh "$stage/lib/record-cache.sh" "$stage/runtime/bin/java" "$stage/lib/app.aot" \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+    -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching
 fi
 
 "$stage/bin/trefoil" completion >"$stage/share/completions/trefoil.bash"

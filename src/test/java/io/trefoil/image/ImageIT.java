@@ -135,7 +135,8 @@ class ImageIT {
   @Test
   void aCacheRecordedByTheImagesOwnJavaFitsEveryRun() throws Exception {
     List<String> recording = recording();
-    try (Container training = start(List.of(), inData(recording))) {
+    try (Container training =
+        start(List.of("TREFOIL_PEER_ADVERTISE=192.0.2.1"), inData(recording))) {
       assertEquals(0, training.exitCode(), training.log());
     }
     Path cache = data.resolve("app.aot");
@@ -190,8 +191,7 @@ class ImageIT {
 
   /// The same with its result in the one folder that outlives a container here.
   private static List<String> inData(List<String> recording) {
-    Map<String, String> moved =
-        Map.of("-XX:AOTCacheOutput=/tmp/app.aot", "-XX:AOTCacheOutput=/data/app.aot");
+    Map<String, String> moved = Map.of("/tmp/app.aot", "/data/app.aot");
     return recording.stream().map(word -> moved.getOrDefault(word, word)).toList();
   }
 
