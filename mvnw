@@ -29,8 +29,9 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
-. "$(dirname "$0")/.mvn/jdk.sh" # a JDK 25 or newer; regenerating the wrapper drops these two lines
+. "$(dirname "$0")/.mvn/jdk.sh" # a JDK 25 or newer; regenerating the wrapper drops these three lines
 . "$(dirname "$0")/.mvn/native.sh" # a builder of native executables, where one is asked for
+. "$(dirname "$0")/.mvn/environment.sh" # no settings of a node
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 

@@ -55,6 +55,7 @@
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
+    <properties-plugin.version>1.2.1</properties-plugin.version>
     <resources-plugin.version>3.4.0</resources-plugin.version>
     <dependency-plugin.version>3.9.0</dependency-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
@@ -465,6 +466,28 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Quarkus reads .env and config/application.properties from user.dir, and would build their values into the
+           program. In a checkout they are the settings of a node that runs there. Relative paths are not affected. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>${properties-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>hide-node-settings</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>set-system-properties</goal>
+            </goals>
+            <configuration>
+              <properties>
+                <user.dir>${project.build.directory}</user.dir>
+              </properties>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <plugin>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>

@@ -20,11 +20,12 @@ class BuildScriptsTest {
   @TempDir private Path places;
 
   @Test
-  void theWrapperAsksForTheJdkAndTheBuilderBeforeItStarts() throws IOException {
+  void theWrapperSourcesOurScriptsBeforeItStarts() throws IOException {
     List<String> lines = Files.readAllLines(Path.of("mvnw"));
     int start = lines.indexOf("set -euf");
-    for (int back = 2; back > 0; back--) {
-      String script = back == 2 ? "jdk.sh" : "native.sh";
+    List<String> scripts = List.of("jdk.sh", "native.sh", "environment.sh");
+    for (int back = scripts.size(); back > 0; back--) {
+      String script = scripts.get(scripts.size() - back);
       assertTrue(
           lines.get(start - back).startsWith(". \"$(dirname \"$0\")/.mvn/" + script + "\""),
           "mvnw has lost the line before `set -euf` that sources .mvn/" + script + "; put it back");
@@ -76,6 +77,38 @@ class BuildScriptsTest {
 
     packageManager("exit 1");
     assertEquals(new Found(0, cached + "/lib/jvm"), find(""));
+  }
+
+  @Test
+  void mavenSeesNoSettingsOfANode() throws Exception {
+    assertEquals(
+        List.of("JAVA_TOOL_OPTIONS=-Dhttps.proxyHost=p -Da=\"b c\"", "QUARKUS_JIB_USER=kept"),
+        variablesOfMaven("package"));
+  }
+
+  @Test
+  void liveReloadKeepsThem() throws Exception {
+    assertTrue(variablesOfMaven("quarkus:dev").contains("TREFOIL_RESP_PORT=6379"));
+  }
+
+  /// What .mvn/environment.sh leaves of the variables of a node, sorted.
+  private static List<String> variablesOfMaven(String goal)
+      throws IOException, InterruptedException {
+    Map<String, String> given =
+        Map.of(
+            "TREFOIL_RESP_PORT", "6379",
+            "QUARKUS_HTTP_ROOT_PATH", "/a",
+            "_PROD_QUARKUS_OIDC_ENABLED", "false",
+            "quarkus_profile", "test",
+            "QUARKUS_JIB_USER", "kept",
+            "JDK_JAVA_OPTIONS", "-XX:+UseG1GC",
+            "JAVA_TOOL_OPTIONS", "-Xmx64m -Dhttps.proxyHost=p -Dquarkus.a=b -Da=\"b c\"");
+    var shell = new ProcessBuilder("sh", "-c", ". ./.mvn/environment.sh; env", "mvnw", goal);
+    shell.environment().putAll(given);
+    Process process = shell.start();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor());
+    return said.lines().filter(line -> given.containsKey(line.split("=", 2)[0])).sorted().toList();
   }
 
   private void packageManager(String script) throws IOException {
