@@ -121,6 +121,19 @@ class LauncherTest {
     assertEquals(2, said.lines().filter(line -> line.startsWith("java ")).count(), said);
   }
 
+  @Test
+  void aCommandDoesNotWaitForEverForAnotherBuild() throws Exception {
+    script("bin/flock", "exit 1");
+    script("bin/sleep", "");
+    String path = home.resolve("bin") + ":" + System.getenv("PATH");
+    String launcher = home.resolve("trefoil").toString();
+
+    String said = said(List.of("env", "PATH=" + path, "bash", "-c", "! \"$0\" local", launcher));
+
+    assertEquals(30, said.lines().filter(line -> line.contains("waiting for")).count(), said);
+    assertTrue(said.contains("has not ended in 30 minutes; its log is "), said);
+  }
+
   /// `lock` gives these back to its command (LockCommandIT).
   @Test
   void theVariablesThatItChangesAreSaved() throws Exception {
