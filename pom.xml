@@ -893,6 +893,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dskip-training: an empty AOT cache, which Java ignores. The launcher still sees that the build is complete. -->
+    <profile>
+      <id>skip-training</id>
+      <activation>
+        <property>
+          <name>skip-training</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>record-aot-cache</id>
+                <configuration>
+                  <commandlineArgs>-c 'rm -f target/quarkus-app/app.aot; touch target/quarkus-app/app.aot'</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- -Dtest and -Dit.test can name any test, so they bring the tools that some tests need. -->
     <profile>
       <id>chosen-tests</id>
