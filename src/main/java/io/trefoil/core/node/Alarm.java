@@ -49,20 +49,10 @@ public sealed interface Alarm {
   }
 
   /// An alarm of the listing machine.
-  record OfListing(ListingAlarm alarm) implements Alarm {
-    @Override
-    public int hashCode() {
-      return hash(alarm);
-    }
-  }
+  record OfListing(ListingAlarm alarm) implements Alarm {}
 
   /// An alarm of the snapshot machine.
-  record OfSnapshot(SnapshotAlarm alarm) implements Alarm {
-    @Override
-    public int hashCode() {
-      return hash(alarm);
-    }
-  }
+  record OfSnapshot(SnapshotAlarm alarm) implements Alarm {}
 
   /// An alarm of the watch machine.
   record OfWatch(WatchAlarm alarm) implements Alarm {
