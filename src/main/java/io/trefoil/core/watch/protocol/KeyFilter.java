@@ -21,9 +21,39 @@ public final class KeyFilter {
   /// Stands in an entry for the length of a single key. No prefix is so long.
   private static final int WHOLE_KEY = (1 << Integer.SIZE - HASH_BITS) - 1;
 
+  /// The bits of a [summary][#summaryOf] for each entry, at least. One in 20 then passes by chance.
+  private static final int SUMMARY_BITS = 8;
+
+  private final int size;
   private final BitSet bits = new BitSet();
   private final BitSet lengths = new BitSet();
-  private boolean hasPrefix;
+
+  /// An empty filter of the full size.
+  public KeyFilter() {
+    this(BITS);
+  }
+
+  /// @param size in bits, a power of two
+  private KeyFilter(int size) {
+    this.size = size;
+  }
+
+  /// A filter with the entries of some keys and of all their prefixes, for [#hasAny]. It takes one
+  /// or two bytes for each character.
+  public static KeyFilter summaryOf(List<Key> keys) {
+    int entries = keys.stream().mapToInt(key -> key.text().length() + 2).sum();
+    var summary = new KeyFilter(Math.min(BITS, 2 * Integer.highestOneBit(entries * SUMMARY_BITS)));
+    for (Key key : keys) {
+      int hash = 0;
+      summary.set(entry(0, hash));
+      for (int length = 1; length <= key.text().length(); length++) {
+        hash = 31 * hash + key.text().charAt(length - 1);
+        summary.set(entry(length, hash));
+      }
+      summary.set(entry(WHOLE_KEY, key.hashCode()));
+    }
+    return summary;
+  }
 
   /// The entry for a key or a prefix.
   public static int entryOf(WatchedKeys keys) {
@@ -41,11 +71,14 @@ public final class KeyFilter {
   public KeyFilter add(List<Integer> entries) {
     for (int entry : entries) {
       lengths.set(entry >>> HASH_BITS);
-      hasPrefix |= entry >>> HASH_BITS != WHOLE_KEY;
-      bits.set(firstBit(entry));
-      bits.set(secondBit(entry));
+      set(entry);
     }
     return this;
+  }
+
+  private void set(int entry) {
+    bits.set(firstBit(entry));
+    bits.set(secondBit(entry));
   }
 
   /// Whether the key may be watched.
@@ -67,20 +100,20 @@ public final class KeyFilter {
     return has(entry(WHOLE_KEY, key.hashCode()));
   }
 
-  /// Whether a key with this hash code may pass. That is always so if there is a prefix.
-  public boolean mayPass(int keyHash) {
-    return hasPrefix || has(entry(WHOLE_KEY, keyHash));
+  /// Whether the filter may contain one of these entries.
+  public boolean hasAny(List<Integer> entries) {
+    return entries.stream().anyMatch(this::has);
   }
 
   private boolean has(int entry) {
     return bits.get(firstBit(entry)) && bits.get(secondBit(entry));
   }
 
-  private static int firstBit(int entry) {
-    return entry & BITS - 1;
+  private int firstBit(int entry) {
+    return entry & size - 1;
   }
 
-  private static int secondBit(int entry) {
-    return entry * 0x85ebca6b >>> Integer.numberOfLeadingZeros(BITS - 1);
+  private int secondBit(int entry) {
+    return entry * 0x85ebca6b >>> Integer.numberOfLeadingZeros(size - 1);
   }
 }

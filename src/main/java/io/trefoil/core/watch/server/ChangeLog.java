@@ -7,8 +7,11 @@ import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /// The latest changes of this node's registers, numbered from 1. The log is bounded by count and by
 /// bytes, and drops its oldest changes first.
@@ -23,14 +26,18 @@ final class ChangeLog {
 
   private static final int FIRST_CAPACITY = 256;
 
+  /// Block n has so many changes, from number n * BLOCK + 1 on.
+  private static final int BLOCK = 64;
+
   private final long maxBytes;
 
   /// A ring buffer: change number n is at index n modulo the length, a power of two.
   private HeldKey[] changes = new HeldKey[FIRST_CAPACITY];
 
-  /// The hash code of each change's key. Each waiter for a lock makes the node look through the
-  /// whole log for one key, which takes a millisecond if it has to load every key.
-  private int[] hashes = new int[FIRST_CAPACITY];
+  /// A summary of the keys in each full block, by the block's number. Each new interest of a
+  /// follower makes this node look through the whole log. That would take milliseconds if it had to
+  /// load every key. A summary is made when it is first needed.
+  private final Map<Long, KeyFilter> summaries = new LinkedHashMap<>();
 
   private long first;
   private long end;
@@ -57,28 +64,24 @@ final class ChangeLog {
     while (size() > 0 && (size() >= Math.min(most, changes.length) || bytes > maxBytes)) {
       bytes -= bytesOf(changes[place(first)]);
       changes[place(first)] = null;
-      first++;
+      if (first++ % BLOCK == 0) {
+        summaries.remove(first / BLOCK - 1);
+      }
     }
     if (changes.length > most) {
       resize(most);
     }
     end++;
-    put(end, change);
+    changes[place(end)] = change;
     bytes += bytesOf(change);
   }
 
   private void resize(int length) {
     HeldKey[] before = changes;
     changes = new HeldKey[length];
-    hashes = new int[length];
     for (long number = first; number <= end; number++) {
-      put(number, before[(int) (number % before.length)]);
+      changes[place(number)] = before[(int) (number % before.length)];
     }
-  }
-
-  private void put(long number, HeldKey change) {
-    changes[place(number)] = change;
-    hashes[place(number)] = change.key().hashCode();
   }
 
   private int size() {
@@ -106,23 +109,38 @@ final class ChangeLog {
   /// The wanted changes from a number to the end of the log, or as far as `most` changes reach.
   ///
   /// @param from the changes after this number are looked at, as far as the log still has them
-  /// @param after up to this number `earlier` selects the changes, and after it `later`
-  Excerpt excerpt(long from, long after, KeyFilter earlier, Predicate<Key> later, int most) {
+  /// @param after up to this number `added` selects the changes, and after it `later`
+  /// @param added entries of a [KeyFilter]
+  Excerpt excerpt(long from, long after, List<Integer> added, Predicate<Key> later, int most) {
+    KeyFilter earlier = new KeyFilter().add(added);
     long start = Math.clamp(from, first - 1, end);
     List<Long> numbers = new ArrayList<>();
     List<HeldKey> wanted = new ArrayList<>();
     long laterBytes = 0;
     long number = start;
     while (number < end && wanted.size() < most) {
+      boolean isBlockAhead = number % BLOCK == 0 && number + BLOCK <= Math.min(after, end);
+      if (isBlockAhead && !summary(number / BLOCK).hasAny(added)) {
+        number += BLOCK;
+        continue;
+      }
       HeldKey change = changes[place(++number)];
       laterBytes += number > after ? bytesOf(change) : 0;
-      if (number > after
-          ? later.test(change.key())
-          : earlier.mayPass(hashes[place(number)]) && earlier.passes(change.key())) {
+      if (number > after ? later.test(change.key()) : earlier.passes(change.key())) {
         numbers.add(number);
         wanted.add(change);
       }
     }
     return new Excerpt(start, number, numbers, wanted, laterBytes);
+  }
+
+  private KeyFilter summary(long block) {
+    return summaries.computeIfAbsent(
+        block,
+        _ ->
+            KeyFilter.summaryOf(
+                LongStream.rangeClosed(block * BLOCK + 1, (block + 1) * BLOCK)
+                    .mapToObj(number -> changes[place(number)].key())
+                    .toList()));
   }
 }

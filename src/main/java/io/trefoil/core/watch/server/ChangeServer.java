@@ -5,7 +5,6 @@ import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.register.protocol.ChangeRecorder;
-import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm.AnswerDue;
 import io.trefoil.core.watch.protocol.WatchMemory;
@@ -24,12 +23,15 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /// Sends this node's changes to the nodes that follow its log, and to each only those that pass its
-/// filter. A [Follow] is a long poll: the server holds it back for a moment, so that one answer
-/// carries many changes.
+/// filter. A [Follow] is a long poll. Under load the server holds it back for a moment, so that one
+/// answer carries many changes.
 public final class ChangeServer {
 
-  /// How long an answer is held back after a change, to collect further changes.
+  /// How long a busy follower's answer is held back after a change, to collect further changes.
   private static final Duration GATHER = Duration.ofMillis(10);
+
+  /// A follower is busy if it gets more than one change in this time: 250 a second.
+  private static final Duration BUSY_INTERVAL = Duration.ofMillis(4);
 
   /// How long an answer is held back if nothing changes. The empty answer shows the follower that
   /// this node still works.
@@ -72,8 +74,14 @@ public final class ChangeServer {
     /// The memory of the changes since those that it has read.
     long passedBytes;
 
-    /// Whether it is answered at the next alarm.
+    /// When its question is answered.
+    long dueNanos;
+
+    /// Whether that is for changes, and not only to show that this node works.
     boolean isUrgent;
+
+    /// Until when it counts as busy, because of the changes in its last answer.
+    long busyUntilNanos = Long.MIN_VALUE;
   }
 
   /// When the last question came; long ago if there was none.
@@ -165,8 +173,10 @@ public final class ChangeServer {
 
   private void schedule(Follower follower, boolean hasChanges, WatchTurn turn) {
     follower.isUrgent = hasChanges || follower.passedBytes >= maxPassedBytes;
-    Duration waited = Duration.ofNanos(turn.nanos() - follower.askedNanos);
-    answerWithin(follower.isUrgent ? GATHER : SILENCE.minus(waited), turn);
+    long gathering = turn.nanos() < follower.busyUntilNanos ? GATHER.toNanos() : 0;
+    follower.dueNanos =
+        follower.isUrgent ? turn.nanos() + gathering : follower.askedNanos + SILENCE.toNanos();
+    answerBy(follower.dueNanos, turn);
   }
 
   private void forgetAbsent(WatchTurn turn) {
@@ -177,7 +187,7 @@ public final class ChangeServer {
                 each.waiting.isEmpty() && turn.nanos() - each.askedNanos > FILTER_KEPT.toNanos());
   }
 
-  /// Answers the waiting questions that have changes, or have waited long enough.
+  /// Answers the waiting questions that are due. Busy followers share their alarm.
   public void answerDue(WatchTurn turn) {
     dueNanos = Long.MAX_VALUE;
     forgetAbsent(turn);
@@ -186,20 +196,18 @@ public final class ChangeServer {
           if (follower.waiting.isEmpty()) {
             return;
           }
-          if (follower.isUrgent
-              || turn.nanos() - follower.askedNanos >= SILENCE.minus(GATHER).toNanos()) {
+          if (follower.dueNanos <= turn.nanos() + GATHER.toNanos()) {
             answer(from, follower, excerpt(follower, follower.waiting.get()), turn);
           } else {
-            schedule(follower, false, turn);
+            answerBy(follower.dueNanos, turn);
           }
         });
   }
 
-  private void answerWithin(Duration time, WatchTurn turn) {
-    long nanos = turn.nanos() + time.toNanos();
+  private void answerBy(long nanos, WatchTurn turn) {
     if (nanos < dueNanos) {
       dueNanos = nanos;
-      turn.wake(new AnswerDue(), time);
+      turn.wakeAt(new AnswerDue(), nanos);
     }
   }
 
@@ -215,7 +223,7 @@ public final class ChangeServer {
         .excerpt(
             goesOn ? question.from() : 0,
             goesOn ? question.after() : 0,
-            new KeyFilter().add(question.wanted().added()),
+            question.wanted().added(),
             follower.filter::passes,
             MAX_CHANGES);
   }
@@ -223,6 +231,7 @@ public final class ChangeServer {
   private void answer(Peer from, Follower follower, Excerpt excerpt, WatchTurn turn) {
     Follow question = follower.waiting.orElseThrow();
     follower.waiting = Optional.empty();
+    follower.busyUntilNanos = turn.nanos() + excerpt.changes().size() * BUSY_INTERVAL.toNanos();
     ChangeLog log = keeper.log();
     List<Integer> gaps = keeper.gaps();
     keeper.store(gaps.isEmpty(), turn);

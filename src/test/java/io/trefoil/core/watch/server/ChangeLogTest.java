@@ -8,9 +8,12 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
+import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.WatchMemory;
+import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ChangeLogTest {
@@ -60,8 +63,31 @@ class ChangeLogTest {
     assertEquals(ChangeLog.FEW + 1, from(log.first(), 5_000).size());
   }
 
+  /// Whole blocks are passed over by their summaries, also after the log has dropped some changes.
+  @Test
+  void aCatchUpFindsEveryChangeOfItsKeys() {
+    var small = new ChangeLog(200_000, 1);
+    var random = new Random(1);
+    for (int number = 1; number <= 3_000; number++) {
+      small.add(change(number, "jobs/" + random.nextInt(2_000) + "/grüße"), true);
+      String text = "jobs/" + random.nextInt(2_000) + "/grüße";
+      WatchedKeys keys =
+          random.nextBoolean()
+              ? new WatchedKeys.One(new Key(text))
+              : new WatchedKeys.WithPrefix(text.substring(0, random.nextInt(text.length() + 1)));
+      List<Integer> added = List.of(KeyFilter.entryOf(keys));
+      Excerpt found = small.excerpt(0, number, added, _ -> false, number);
+      Excerpt all = small.excerpt(0, 0, List.of(), new KeyFilter().add(added)::passes, number);
+
+      assertEquals(number, found.to());
+      assertEquals(
+          all.changes().stream().filter(each -> keys.contains(each.key())).toList(),
+          found.changes().stream().filter(each -> keys.contains(each.key())).toList());
+    }
+  }
+
   private List<HeldKey> from(long first, int most) {
-    return log.excerpt(first - 1, first - 1, new KeyFilter(), _ -> true, most).changes();
+    return log.excerpt(first - 1, first - 1, List.of(), _ -> true, most).changes();
   }
 
   private static HeldKey change(int number, String key) {

@@ -64,6 +64,24 @@ class ChangeServerTest {
   }
 
   @Test
+  void changesAreCollectedOnlyForAFollowerThatGetsMany() {
+    assertEquals(Duration.ZERO, delayOfChange(1, 0), "the first change");
+    assertEquals(Duration.ZERO, delayOfChange(2, 8), "the next one comes 8 ms later");
+    assertEquals(Duration.ofMillis(10), delayOfChange(3, 9), "and one after 1 ms");
+    assertEquals(Duration.ZERO, delayOfChange(4, 100), "the burst is over");
+  }
+
+  /// How long the answer with a change waits, if the change comes at this time.
+  private Duration delayOfChange(int number, long millis) {
+    turn = new WatchTurn(new Now(millis * 1_000_000, 0), effects::add);
+    server.asked(peer(1), new Follow(RUN, number - 1, 0, number - 1, UNFILTERED), turn);
+    write(number, false);
+    Duration delay = ((Effect.Wake<?, ?, ?>) effects.getLast()).after();
+    server.answerDue(turn);
+    return delay;
+  }
+
+  @Test
   void theLogIsOnDiskOnlyWhileItIsFollowed() {
     assertEquals(Optional.empty(), write(1, false));
 
