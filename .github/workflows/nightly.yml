@@ -25,6 +25,14 @@ jobs:
           name: search-output
           path: target/*-reports
 
+  models:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+      - run: sudo apt-get update && sudo apt-get install -y spin
+      - run: .ci/models
+
   upgrade:
     runs-on: ubuntu-24.04
     timeout-minutes: 45

@@ -241,6 +241,10 @@ public enum Rule {
   /// Watchers learn of a change only when a quorum of the key's voters has accepted it. Before
   /// that, it may never take effect.
   TELL_WHAT_IS_CHOSEN,
+
+  /// A watcher is told a change only if a majority of the logs show no later change of that key, up
+  /// to where they ended when the watcher arrived. Otherwise it may already know a later one.
+  TELL_WHAT_IS_LATEST,
   /// If only a minority of voters reports a key's last change, the key is written again. Otherwise
   /// watchers would never learn of a chosen change if one of its voters died before reporting it.
   FINISH_CHANGES,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.OnePartition;
+import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
@@ -21,6 +22,7 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -87,6 +89,39 @@ class ResumptionTest extends WatchFixture {
 
     resumeAndExpectTheSecondWrite(
         "1.0000000000000001-1-2.0000000000000002-1-1.0000000000000003-1-0");
+  }
+
+  /// Nodes 1 and 3 have the second write, and the watcher knows it. This node began to read the log
+  /// of node 1 after that write, so it has no report of it. Node 3 sends its log in two parts.
+  @RuleTest(Rule.TELL_WHAT_IS_LATEST)
+  void aLaggingLogCompletesNoQuorumForAnOlderChange(Set<Rule> rules) {
+    machine = machine(rules);
+    watch(2, Optional.of("1.0000000000000001-1-2.0000000000000002-1-0.0000000000000003-1-0"));
+    answer(1, 1, 3, List.of());
+    answer(2, 1, 1, List.of(change("a", 1)));
+    passSeconds(2);
+    assertTrue(lastBeginning().isResumed());
+
+    answer(3, changes(1, 1, List.of(change("a", 1)), 2, List.of(), 1, 0));
+    answer(3, 1, 2, List.of(change("a", 2)));
+    assertEquals(List.of(), toldKeys());
+    answer(2, 1, 2, List.of(change("a", 2)));
+    assertEquals(change("a", 2).version(), lastChange().version());
+  }
+
+  /// The change is told without a rewrite, as soon as the lagging log turns out to have no other.
+  @Test
+  void aChangeInALaggingLogIsToldWhenThatLogReachesTheBarrier() {
+    begin();
+    watch(2, Optional.of(START));
+    answer(1, 1, 1, List.of());
+    answer(2, 1, 1, List.of(change("a", 1)));
+    answer(3, changes(1, 1, List.of(change("a", 1)), 2, List.of(), 1, 0));
+    assertEquals(List.of(), toldKeys());
+
+    answer(3, 1, 2, List.of(change("b", 2)));
+    assertEquals(change("a", 1).version(), lastChange().version());
+    assertEquals(List.of(), rewritten);
   }
 
   private void resumeAndExpectTheSecondWrite(String position) {
@@ -157,7 +192,7 @@ class ResumptionTest extends WatchFixture {
     answer(2, 1, 1, List.of(change("a", 1)));
     assertTrue(lastBeginning().isResumed());
 
-    answer(3, 1, 1, List.of(change("a", 1)));
+    answer(3, changes(1, 1, List.of(change("a", 1)), 2, List.of(), 1, 0));
     assertEquals(List.of(), toldKeys());
     answer(3, 1, 2, List.of(change("a", 2)));
     assertEquals(change("a", 2).version(), lastChange().version());

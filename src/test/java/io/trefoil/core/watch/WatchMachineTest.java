@@ -255,24 +255,25 @@ class WatchMachineTest extends WatchFixture {
   }
 
   /// The watcher began after "a" was written twice. Its node follows the log of node 1 from then
-  /// on. Node 2 has only the first write, and the log of node 3 comes late. So the watcher is told
-  /// of the first write, and leaves before it is told of the second one.
-  ///
-  /// Found by `simulate --seed 87001191 --scenario mayhem --nodes 3`.
-  @Test
-  void aWatcherThatWasToldAnOldChangeIsToldTheLastOneAtAnotherNode() {
+  /// on. Node 2 has only the first write, and the log of node 3 comes late. The watcher has found
+  /// the second write by its listing.
+  @RuleTest(Rule.TELL_WHAT_IS_LATEST)
+  void aNewWatcherIsNotToldAChangeThatWasOutdatedWhenItBegan(Set<Rule> rules) {
+    machine = machine(rules);
     watch(1, Optional.empty());
     answer(1, 1, 2, List.of());
     answer(2, 1, 1, List.of(change("a", 1)));
     passSeconds(1);
     assertFalse(lastBeginning().isResumed());
     answer(3, 1, 1, List.of(change("a", 1), change("a", 2)));
-    WatchEvent.Changed old = lastChanged();
-    assertEquals(change("a", 1).version(), old.changes().getLast().version());
+    assertEquals(List.of(), toldKeys());
+  }
 
-    machine = machine(Rule.ALL);
-    events.clear();
-    watch(2, Optional.of(old.position()));
+  /// In the same case, a node of release 84df5d27 tells the first write. The watcher leaves with
+  /// this position, before it is told the second one.
+  @Test
+  void aWatcherThatWasToldAnOldChangeIsToldTheLastOneAtAnotherNode() {
+    watch(2, Optional.of("1.0000000000000001-1-1.0000000000000002-1-1.0000000000000003-1-1x"));
     answer(1, 1, 1, List.of(change("a", 2)));
     answer(2, 1, 1, List.of(change("a", 1)));
     answer(3, 1, 1, List.of(change("a", 1), change("a", 2)));

@@ -11,7 +11,9 @@ import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.watch.client.OpenChanges.Chosen;
 import io.trefoil.core.watch.client.OpenChanges.Place;
+import io.trefoil.core.watch.client.PendingWatchers.Wish;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchAlarm.CheckDue;
 import io.trefoil.core.watch.protocol.WatchAlarm.RepeatDue;
@@ -106,21 +108,23 @@ public final class ChangeFollower {
     this.rules = settings.rules();
     this.memory = settings.memory();
     this.renewal = new Renewal(feeds, rules);
-    this.open = new OpenChanges(directory, rewriter, rules, this::forget);
-    this.published = new PublishedChanges(this::forget);
-    this.pending =
-        new PendingWatchers(directory, feeds, coverage, open, published, watchers, renewal);
     // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
     // and versions, so that such an answer cannot be taken for one to this run.
     this.barrier = (Long.reverse(settings.run()) >>> 2) + 1;
     this.interests = new Interests(barrier);
+    this.open = new OpenChanges(directory, interests, coverage, rewriter, rules, this::forget);
+    this.published = new PublishedChanges(this::forget);
+    this.pending =
+        new PendingWatchers(
+            directory, feeds, interests, coverage, open, published, watchers, renewal);
   }
 
   /// Adds a watcher, which stays pending until it can resume or start. The first watcher makes this
   /// node follow the logs.
   public void begin(Command.Watch command, WatchTurn turn) {
     Optional<WatchPosition> from = command.position().flatMap(WatchPosition::parse);
-    var wish = new PendingWatchers.Wish(command.keys(), from, from.isPresent() ? barrier : 0);
+    var wish =
+        from.isPresent() ? new Wish(command.keys(), from, barrier) : Wish.fresh(command.keys());
     pending.add(command.number(), wish, Duration.ofMillis(command.timeoutMillis()), turn.nanos());
     boolean isNewInterest = interests.add(command.keys());
     if (isNewInterest) {
@@ -292,21 +296,18 @@ public final class ChangeFollower {
       if (published.isKnown(held)) {
         published.reportedAlso(feed.node, new Place(feed.log(), number), held);
       } else {
-        open.add(feed, number, held, turn.nanos())
-            .flatMap(published::add)
-            .ifPresent(change -> watchers.add(change, wanting));
-        // A late log may have completed the quorum of an old change, which watchers were then told.
-        // They need the later changes of that key, however old those are.
-        if (feed.isOld(number)
-            && open.contains(held.key())
-            && published.contains(held.key())
-            && wanting.stream().anyMatch(watchers::contains)) {
-          open.resolve(held.key(), turn.nanos());
-        }
+        open.add(feed, number, held, wanting, turn.nanos())
+            .ifPresent(chosen -> publish(chosen, wanting));
       }
     }
     bytesSinceProgress += excerpt.to() > feed.position() ? excerpt.bytes() : 0;
-    feed.advance(answer);
+    if (feed.advance(answer)) {
+      open.takeDeferred().forEach(each -> publish(each, interests.containing(each.held().key())));
+    }
+  }
+
+  private void publish(Chosen chosen, List<WatchedKeys> wanting) {
+    published.add(chosen).ifPresent(change -> watchers.add(change, wanting));
   }
 
   /// Forgets the oldest changes until the others fit into the memory. The published ones keep a
@@ -415,13 +416,7 @@ public final class ChangeFollower {
   private void resync(BiPredicate<WatchedKeys, Origin> which, WatchTurn turn) {
     watchers
         .take(which)
-        .forEach(
-            (number, keys) ->
-                pending.add(
-                    number,
-                    new PendingWatchers.Wish(keys, Optional.empty(), 0),
-                    SILENCE,
-                    turn.nanos()));
+        .forEach((number, keys) -> pending.add(number, Wish.fresh(keys), SILENCE, turn.nanos()));
   }
 
   /// The periodic check. It settles undecided changes, ends the watches that have timed out or lost
@@ -483,7 +478,6 @@ public final class ChangeFollower {
     feeds.clear();
     open.removeIf(_ -> true);
     published.removeIf(_ -> true);
-    pending.startOver();
     epoch = 0;
     isReady = false;
   }

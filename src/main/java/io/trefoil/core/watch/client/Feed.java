@@ -1,5 +1,6 @@
 package io.trefoil.core.watch.client;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -19,46 +20,47 @@ import java.util.TreeSet;
 /// change that the voter still has.
 ///
 /// The voter sends only the changes of this node's [Interests]. So for a new interest, the part of
-/// the log that was read already is read again: a [CatchUp].
+/// the log that was read already is read again: a *catch-up*. The [State] says how far that is, and
+/// [#checkInvariants] how the fields depend on it.
 final class Feed {
 
   private static final long NONE = Long.MAX_VALUE;
 
-  /// Reads the log up to [Feed#position] for the interests that were added since [Feed#known].
-  private static final class CatchUp {
-    /// The version of the latest of these interests.
-    final long version;
+  /// A catch-up leads through these states, and back to the first.
+  private enum State {
+    /// The log is read from [Feed#position] on, for the interests up to [Feed#known].
+    FOLLOWING,
 
-    /// The number of the last change that was read for them.
-    long position;
+    /// The voter was asked for the interests up to [Feed#asked]. It has not told yet how far its
+    /// log reaches back, so [Feed#start] does not hold for them.
+    PROBING,
 
-    /// Their watchers need the changes after this number. No mark passes it before those are read.
-    long neededAfter;
-
-    /// Whether the voter has told how far its log reaches back.
-    boolean isAnswered;
-
-    CatchUp(long version, long position, long neededAfter) {
-      this.version = version;
-      this.position = position;
-      this.neededAfter = neededAfter;
-    }
+    /// The log is read again for these interests, from [Feed#caughtUpTo] to [Feed#position].
+    CATCHING_UP
   }
 
   final NodeId node;
   private final Interests interests;
+  private State state = State.FOLLOWING;
 
   /// The log has been read up to [#position] for the interests up to this version.
   private long known;
 
+  /// The version of the latest interest that the voter was asked for.
+  private long asked;
+
+  /// During a catch-up: the number of the last change that was read for its interests.
+  private long caughtUpTo;
+
+  /// During a catch-up: its watchers need the changes after this number, so no mark passes it.
+  /// Otherwise [#NONE].
+  private long neededAfter = NONE;
+
+  /// [#neededAfter] of the next catch-up; [#NONE] if no interest waits for one.
+  private long nextNeededAfter = NONE;
+
   /// The generation of the voter's filter, according to its latest answer.
   private long generation;
-
-  /// The catch-up that is under way; null if there is none.
-  private CatchUp catchUp;
-
-  /// [CatchUp#neededAfter] of the next catch-up; [#NONE] if no interest waits for one.
-  private long nextNeededAfter = NONE;
 
   /// The voter's latest run; 0 until the voter has answered.
   private long run;
@@ -111,7 +113,22 @@ final class Feed {
     this.node = node;
     this.interests = interests;
     this.known = interests.version();
+    this.asked = known;
     this.heardNanos = nowNanos;
+  }
+
+  /// These hold whatever the voter answers.
+  private void checkInvariants() {
+    boolean isFollowing = state == State.FOLLOWING;
+    Check.that(isFollowing ? known == asked : known < asked, "a catch-up is for new interests");
+    Check.that(isFollowing == (neededAfter == NONE), "only a catch-up holds the marks back");
+    Check.that(
+        nextNeededAfter == NONE ? asked == interests.version() : asked < interests.version(),
+        "each interest was asked for, or waits for the next catch-up");
+    Check.that(old <= history, "only the history of a log is old");
+    Check.that(passed == 0 || firstBarrier <= passed, "earlier barriers prove nothing");
+    Check.that(passed <= awaited, "only a barrier that was raised can be passed");
+    Check.that(open.isEmpty() || run != 0, "a voter reports nothing before it has answered");
   }
 
   /// Whether an answer is from a run that has ended, and whose log a later run continues; or if it
@@ -122,23 +139,22 @@ final class Feed {
   }
 
   private boolean isCatchUp(Changes answer) {
-    return catchUp != null && answer.version() == catchUp.version;
+    return state != State.FOLLOWING && answer.version() == asked;
   }
 
   /// Whether an answer is to the question that was sent last, as far as its interests go.
   boolean isAwaited(Changes answer) {
-    return catchUp == null || isCatchUp(answer);
+    return answer.version() == asked;
   }
 
   /// Whether an answer is the first of a catch-up.
   boolean beginsCatchUp(Changes answer) {
-    return isCatchUp(answer) && !catchUp.isAnswered;
+    return isCatchUp(answer) && state == State.PROBING;
   }
 
   /// Whether the log has dropped changes that the watchers of new interests need.
   boolean isTooLate(Changes answer) {
-    return isCatchUp(answer)
-        && answer.excerpt().from() > Math.max(catchUp.position, catchUp.neededAfter);
+    return isCatchUp(answer) && answer.excerpt().from() > Math.max(caughtUpTo, neededAfter);
   }
 
   /// Notes that there is a new interest. The next question that can will ask for it.
@@ -148,7 +164,7 @@ final class Feed {
 
   /// Whether the next question would begin a catch-up.
   boolean canCatchUp() {
-    return catchUp == null && nextNeededAfter != NONE;
+    return state == State.FOLLOWING && nextNeededAfter != NONE;
   }
 
   /// Whether an answer continues the log without a gap: it is from the same log, and skips no
@@ -166,8 +182,8 @@ final class Feed {
     return !answer.gaps().stream().allMatch(gaps::get);
   }
 
-  /// Takes the run, barrier, gaps and epoch from an answer. The caller reads the changes
-  /// afterwards, and then calls [#advance].
+  /// Takes the run, gaps and epoch from an answer. The caller reads the changes afterwards, and
+  /// then calls [#advance].
   ///
   /// @return whether the gaps of the log may have changed, so that [Coverage] must be computed
   ///   again
@@ -187,25 +203,20 @@ final class Feed {
       passed = 0;
       epoch = 0;
       open.clear();
-      known = answer.version();
-      catchUp =
-          catchUp == null || isCatchUp(answer) ? null : new CatchUp(catchUp.version, start, old);
+      if (isAwaited(answer)) {
+        endCatchUp();
+      } else {
+        beginCatchUp(start, old);
+      }
       nextNeededAfter = nextNeededAfter == NONE ? NONE : old;
     } else if (isCatchUp(answer)) {
-      catchUp.isAnswered = true;
-      if (answer.excerpt().from() > catchUp.position) {
-        catchUp.position = answer.excerpt().from();
-        start = Math.max(start, catchUp.position);
+      state = State.CATCHING_UP;
+      if (answer.excerpt().from() > caughtUpTo) {
+        caughtUpTo = answer.excerpt().from();
+        start = Math.max(start, caughtUpTo);
       }
     }
     generation = answer.generation();
-    boolean isAtEnd = answer.excerpt().to() >= answer.end();
-    if (isAtEnd
-        && answer.barrier() >= Math.max(firstBarrier, passed)
-        && answer.barrier() <= awaited) {
-      passed = answer.barrier();
-      settledMillis = answer.settledMillis();
-    }
     // A delayed answer must not replace the gaps that a newer answer has reported.
     if (answer.epoch() < epoch) {
       return false;
@@ -216,6 +227,18 @@ final class Feed {
     boolean isSame = goesOn && epoch == answer.epoch() && gaps.equals(before);
     epoch = answer.epoch();
     return !isSame;
+  }
+
+  private void beginCatchUp(long from, long needed) {
+    state = State.PROBING;
+    caughtUpTo = from;
+    neededAfter = needed;
+  }
+
+  private void endCatchUp() {
+    state = State.FOLLOWING;
+    known = asked;
+    neededAfter = NONE;
   }
 
   /// Makes the next question carry a barrier.
@@ -236,6 +259,11 @@ final class Feed {
     return passed >= barrier && epoch <= knownEpoch;
   }
 
+  /// The latest barrier that was passed for the interests up to a version; 0 if there is none.
+  long passedFor(long version) {
+    return version <= known ? passed : 0;
+  }
+
   /// Whether all that the voter had accepted some time before it saw the last passed barrier is on
   /// all voters.
   ///
@@ -248,19 +276,21 @@ final class Feed {
   /// carries the awaited barrier until that is passed.
   Follow nextQuestion() {
     if (canCatchUp()) {
-      catchUp = new CatchUp(interests.version(), Math.min(start, nextNeededAfter), nextNeededAfter);
+      asked = interests.version();
+      beginCatchUp(Math.min(start, nextNeededAfter), nextNeededAfter);
       nextNeededAfter = NONE;
     }
+    checkInvariants();
     var wanted =
         new Wanted(
             interests.generation(),
             known,
-            catchUp == null ? known : catchUp.version,
-            catchUp == null ? List.of() : interests.entriesAfter(known),
+            asked,
+            state == State.FOLLOWING ? List.of() : interests.entriesAfter(known),
             generation == interests.generation()
                 ? Optional.empty()
                 : Optional.of(interests.entriesAfter(0)));
-    long from = catchUp == null ? position : Math.min(position, catchUp.position);
+    long from = state == State.FOLLOWING ? position : Math.min(position, caughtUpTo);
     return new Follow(run, position, passed == awaited ? 0 : awaited, from, wanted);
   }
 
@@ -271,19 +301,30 @@ final class Feed {
   boolean isUnread(long number, long version, Changes answer) {
     return version <= known
         ? number > position
-        : version <= answer.version() && number > catchUp.position;
+        : version <= answer.version() && number > caughtUpTo;
   }
 
-  /// Moves behind the changes of an answer.
-  void advance(Changes answer) {
+  /// Moves behind the changes of an answer, and so perhaps past a barrier.
+  ///
+  /// @return whether [#passedFor] has changed for some interests
+  boolean advance(Changes answer) {
+    long knownBefore = known;
+    long passedBefore = passed;
     position = Math.max(position, answer.excerpt().to());
     if (isCatchUp(answer)) {
-      catchUp.position = Math.max(catchUp.position, answer.excerpt().to());
-      if (catchUp.position >= position) {
-        known = catchUp.version;
-        catchUp = null;
+      caughtUpTo = Math.max(caughtUpTo, answer.excerpt().to());
+      if (caughtUpTo >= position) {
+        endCatchUp();
       }
     }
+    if (answer.excerpt().to() >= answer.end()
+        && answer.barrier() >= Math.max(firstBarrier, passed)
+        && answer.barrier() <= awaited) {
+      passed = answer.barrier();
+      settledMillis = answer.settledMillis();
+    }
+    checkInvariants();
+    return known != knownBefore || passed != passedBefore;
   }
 
   /// Notes that this node has dropped a change from its memory. A watcher whose mark is before that
@@ -302,14 +343,14 @@ final class Feed {
   /// Whether no watcher needs an unread change, because it was in the log before this node started
   /// to read it for its key, and lies before the marks of all resumed watchers.
   boolean isOld(long number) {
-    return number <= (number > position ? old : catchUp.neededAfter);
+    return number <= (number > position ? old : neededAfter);
   }
 
   /// Notes that a resumed watcher relies on the changes after its mark, which may not be read yet.
   void need(Mark mark, WatchedKeys keys) {
     old = Math.min(old, mark.after());
     if (!hasRead(keys)) {
-      catchUp.neededAfter = Math.min(catchUp.neededAfter, mark.after());
+      neededAfter = Math.min(neededAfter, mark.after());
     }
   }
 
@@ -320,8 +361,7 @@ final class Feed {
 
   /// Whether the voter has begun to answer for an interest, so that [#start] holds for it too.
   private boolean isReading(WatchedKeys keys) {
-    return hasRead(keys)
-        || catchUp != null && catchUp.isAnswered && interests.versionOf(keys) <= catchUp.version;
+    return hasRead(keys) || state == State.CATCHING_UP && interests.versionOf(keys) <= asked;
   }
 
   /// Whether the voter has answered, and the log's history has been read.
@@ -348,7 +388,7 @@ final class Feed {
 
   /// Whether the log goes on from a watcher's mark, and no later change was read for its keys.
   boolean isBefore(Mark mark, WatchedKeys keys) {
-    return goesOnFrom(mark, keys) && (hasRead(keys) ? position : catchUp.position) <= mark.after();
+    return goesOnFrom(mark, keys) && (hasRead(keys) ? position : caughtUpTo) <= mark.after();
   }
 
   private boolean contains(Mark mark) {
@@ -378,8 +418,7 @@ final class Feed {
 
   /// The highest number up to which all changes that watchers need have been read.
   long complete() {
-    return Math.min(
-        Math.min(position, nextNeededAfter), catchUp == null ? NONE : catchUp.neededAfter);
+    return Math.min(position, Math.min(neededAfter, nextNeededAfter));
   }
 
   long run() {

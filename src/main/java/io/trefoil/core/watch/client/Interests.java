@@ -29,6 +29,9 @@ final class Interests {
   /// In the order of their versions.
   private final SequencedMap<WatchedKeys, Long> versions = new LinkedHashMap<>();
 
+  /// The highest barrier of the watchers that each interest has had.
+  private final Map<WatchedKeys, Long> barriers = new LinkedHashMap<>();
+
   /// Those that had a watcher since the last sweep.
   private final Set<WatchedKeys> used = new LinkedHashSet<>();
 
@@ -64,6 +67,21 @@ final class Interests {
     used.add(keys);
   }
 
+  /// Notes that a watcher of these keys begins to get events, and may know every change up to a
+  /// barrier.
+  void admit(WatchedKeys keys, long barrier) {
+    barriers.merge(keys, barrier, Math::max);
+  }
+
+  /// The highest barrier of the watchers of some interests; 0 if none has begun to get events.
+  long barrierOf(List<WatchedKeys> some) {
+    long highest = 0;
+    for (WatchedKeys keys : some) {
+      highest = Math.max(highest, barriers.getOrDefault(keys, 0L));
+    }
+    return highest;
+  }
+
   private void noteLength(WatchedKeys keys) {
     if (keys instanceof WatchedKeys.WithPrefix(String prefix)) {
       lengths.set(prefix.length());
@@ -80,6 +98,7 @@ final class Interests {
     }
     boolean isSmaller =
         versions.keySet().removeIf(keys -> !used.contains(keys) && !isWatched.test(keys));
+    barriers.keySet().retainAll(versions.keySet());
     used.clear();
     lengths.clear();
     versions.keySet().forEach(this::noteLength);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 /// Usually the other reports follow within milliseconds. If they do not, the proposer may have
 /// failed halfway, or a voter may have died before it reported. Waiting cannot tell these cases
 /// apart, so the key is rewritten, and the voters then report what holds ([Rule#FINISH_CHANGES]).
+///
+/// A change also stays undecided while a watcher might know a later one: see [#isLatest].
 final class OpenChanges {
 
   /// How long the other voters may take to report a change, before the key is rewritten.
@@ -48,6 +51,8 @@ final class OpenChanges {
   private static final int ENTRY_BYTES = 600;
 
   private final ClusterDirectory directory;
+  private final Interests interests;
+  private final Coverage coverage;
   private final Set<Rule> rules;
   private final KeyRewriter rewriter;
   private final BiConsumer<NodeId, Place> forgotten;
@@ -55,6 +60,9 @@ final class OpenChanges {
 
   /// The keys in state [State#IGNORED], sorted so that those with a prefix are found quickly.
   private final NavigableSet<Key> ignored = new TreeSet<>();
+
+  /// The keys whose change has its quorum, and waits until a log has been read to a barrier.
+  private final Set<Key> deferred = new LinkedHashSet<>();
 
   /// The entries that are not [State#NEW], by the ballot of their first report. The logs reach back
   /// to different times, so the order in which they are read says little about their age.
@@ -67,11 +75,15 @@ final class OpenChanges {
   /// @param forgotten is called with the voter and the log entry of each change that is dropped
   OpenChanges(
       ClusterDirectory directory,
+      Interests interests,
+      Coverage coverage,
       KeyRewriter rewriter,
       Set<Rule> rules,
       BiConsumer<NodeId, Place> forgotten) {
     this.rules = rules;
     this.directory = directory;
+    this.interests = interests;
+    this.coverage = coverage;
     this.rewriter = rewriter;
     this.forgotten = forgotten;
   }
@@ -81,11 +93,12 @@ final class OpenChanges {
   /// @param since the number of the voter's first report of this key that is still undecided.
   ///   Positions stay before this number even when later reports follow. Otherwise a watcher could
   ///   resume after a change that it was never told
-  private record ReportedChange(Feed feed, Place place, HeldKey held, long since) {
+  /// @param passed the barrier that the log had passed before that first report
+  private record ReportedChange(Feed feed, Place place, HeldKey held, long since, long passed) {
 
-    /// The same voter's next report of the key, which keeps `since`.
+    /// The same voter's next report of the key, which keeps `since` and `passed`.
     ReportedChange next(long number, HeldKey later) {
-      return new ReportedChange(feed, new Place(place.run, number), later, since);
+      return new ReportedChange(feed, new Place(place.run, number), later, since, passed);
     }
 
     void open() {
@@ -131,10 +144,6 @@ final class OpenChanges {
     /// The report with the latest version. It differs from `newest` if that has no version.
     HeldKey written;
 
-    /// Changes older than this one are not published, even with a quorum, because a resumed watcher
-    /// may know this one from its previous node.
-    Optional<HeldKey> floor = Optional.empty();
-
     Open(HeldKey first) {
       this.first = first.accepted();
       newest = first;
@@ -154,15 +163,19 @@ final class OpenChanges {
 
     /// Where the newest change is in the log of each voter that reported it.
     Map<NodeId, Place> places() {
-      Ballot highest =
+      return places(
           reports.values().stream()
               .map(report -> report.held.accepted())
               .max(Comparator.naturalOrder())
-              .orElseThrow();
+              .orElseThrow());
+    }
+
+    /// The same for the change with this ballot.
+    Map<NodeId, Place> places(Ballot ballot) {
       Map<NodeId, Place> places = new LinkedHashMap<>(4);
       reports.forEach(
           (node, report) -> {
-            if (report.held.accepted().equals(highest)) {
+            if (report.held.accepted().equals(ballot)) {
               places.put(node, report.place);
             }
           });
@@ -185,8 +198,10 @@ final class OpenChanges {
   /// Counts a voter's report of a change.
   ///
   /// @param number the number of the change in the voter's log
-  /// @return the change, if a quorum has now reported it and it is not below the key's floor
-  Optional<Chosen> add(Feed feed, long number, HeldKey held, long nowNanos) {
+  /// @param wanting the interests that contain the key
+  /// @return the change, if it may be told now
+  Optional<Chosen> add(
+      Feed feed, long number, HeldKey held, List<WatchedKeys> wanting, long nowNanos) {
     boolean isNew = !feed.isOld(number);
     Open one = open.get(held.key());
     if (one == null) {
@@ -208,26 +223,78 @@ final class OpenChanges {
     if (before != null && before.feed == feed && before.place.run == feed.log()) {
       one.reports.put(feed.node, before.next(number, held));
     } else {
-      ReportedChange first = new ReportedChange(feed, new Place(feed.log(), number), held, number);
+      long passed = feed.passedFor(interests.versionOf(wanting));
+      var first = new ReportedChange(feed, new Place(feed.log(), number), held, number, passed);
       one.reports.put(feed.node, first);
       if (one.state == State.NEW) {
         first.open();
       }
     }
-    Map<NodeId, Place> places = new LinkedHashMap<>(4);
-    one.reports.forEach(
-        (node, report) -> {
-          if (report.held.accepted().equals(held.accepted())) {
-            places.put(node, report.place);
-          }
-        });
-    if (!isQuorum(held, places.keySet())
-        || one.floor.filter(floor -> PublishedChanges.isLater(floor, held)).isPresent()) {
+    return decide(one, held, wanting);
+  }
+
+  /// Takes the deferred changes that may be told now, because a log has passed a barrier.
+  List<Chosen> takeDeferred() {
+    List<Key> keys = List.copyOf(deferred);
+    deferred.clear();
+    List<Chosen> chosen = new ArrayList<>();
+    for (Key key : keys) {
+      Open one = open.get(key);
+      List<WatchedKeys> wanting = interests.containing(key);
+      List.copyOf(one.reports.values()).stream()
+          .flatMap(report -> decide(one, report.held, wanting).stream())
+          .findFirst()
+          .ifPresent(chosen::add);
+    }
+    return chosen;
+  }
+
+  /// Closes a change and returns it, if it took effect and no watcher can know a later one.
+  private Optional<Chosen> decide(Open one, HeldKey held, List<WatchedKeys> wanting) {
+    Map<NodeId, Place> places = one.places(held.accepted());
+    if (!isQuorum(held, places.keySet())) {
       return Optional.empty();
     }
-    one.floor = Optional.empty();
+    long barrier = interests.barrierOf(wanting);
+    long version = interests.versionOf(wanting);
+    if (barrier != 0 && !isLatest(held.key(), places, barrier, version)) {
+      if (one.reports.values().stream().anyMatch(each -> !hasPassed(each.feed, barrier, version))) {
+        deferred.add(held.key());
+      }
+      return Optional.empty();
+    }
     closeUpTo(held);
     return Optional.of(new Chosen(held, one.written, places, places.size()));
+  }
+
+  /// The one rule for the order of events ([Rule#TELL_WHAT_IS_LATEST]): a change may be told only
+  /// if **a majority of the logs has been read from that change to the watcher's barrier, without
+  /// skipping a part, and has no later change of the key up to there**.
+  ///
+  /// Whatever the watcher knows from another node was on a quorum before the barrier. One voter of
+  /// that quorum is in this majority, and has logged its changes in order. So the watcher knows no
+  /// later change. `src/test/spin/resume.pml` is a model of this rule.
+  ///
+  /// @param places where the change is in the log of each voter that reported it
+  /// @param version the lowest version of the interests that contain the key
+  boolean isLatest(Key key, Map<NodeId, Place> places, long barrier, long version) {
+    Open one = open.get(key);
+    return !rules.contains(Rule.TELL_WHAT_IS_LATEST)
+        || !rules.contains(Rule.TELL_WHAT_IS_CHOSEN) // A majority of reports would bring it back.
+        || coverage.isInEveryQuorum(
+            key,
+            feed ->
+                places.get(feed.node) instanceof Place place
+                    && feed.isReadSince(place)
+                    && hasPassed(feed, barrier, version)
+                    && !(one != null
+                        && one.reports.get(feed.node) instanceof ReportedChange later
+                        && !later.place.equals(place)
+                        && later.passed < barrier));
+  }
+
+  private boolean hasPassed(Feed feed, long barrier, long version) {
+    return feed.passedFor(version) >= barrier && feed.hasPassed(barrier, directory.epoch());
   }
 
   /// Whether the voters that reported a change prove that it took effect. A ballot from before the
@@ -266,6 +333,7 @@ final class OpenChanges {
     Key key = one.newest.key();
     open.remove(key);
     ignored.remove(key);
+    deferred.remove(key);
     unneeded.remove(one);
     bytes -= bytesOf(key);
   }
@@ -296,27 +364,6 @@ final class OpenChanges {
     return keys instanceof WatchedKeys.One(Key key)
         ? Stream.ofNullable(open.get(key))
         : open.values().stream().filter(one -> keys.contains(one.newest.key()));
-  }
-
-  boolean contains(Key key) {
-    return open.containsKey(key);
-  }
-
-  /// The newest undecided change of each watched key that has one.
-  List<HeldKey> newest(WatchedKeys keys) {
-    return of(keys).map(one -> one.newest).toList();
-  }
-
-  /// Sets the floor of a key: changes older than `held` will not be published. An existing floor is
-  /// not raised. If it were, a busy key with a stream of resuming watchers might never be
-  /// published.
-  ///
-  /// @return false if an older floor is still in force, so that the caller must wait
-  boolean skipTo(HeldKey held) {
-    Open one = open.get(held.key());
-    HeldKey floor = one.floor.orElse(held);
-    one.floor = Optional.of(floor);
-    return !PublishedChanges.isLater(held, floor);
   }
 
   /// The number in a log up to which no change of the watched keys waits for a quorum. For a
@@ -422,7 +469,7 @@ final class OpenChanges {
   void forgetOldestUnneeded() {
     Open one = unneeded.first();
     one.become(State.IGNORED, 0);
-    one.places().forEach(forgotten);
+    one.reports.forEach((node, report) -> forgotten.accept(node, report.place));
     remove(one);
   }
 

@@ -3,13 +3,11 @@ package io.trefoil.core.watch.client;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.watch.client.OpenChanges.Place;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
 import io.trefoil.core.watch.protocol.WatchTurn;
@@ -55,10 +53,9 @@ import java.util.stream.Stream;
 /// broke between an event and the position. This node may lag behind the watcher's previous node,
 /// and must not send an older version of a key. So a watcher with a position first waits at a
 /// barrier: until a majority of its logs has been read up to where they ended after the watcher
-/// arrived. Every quorum includes one of these voters, so this node has then seen at least one
-/// report of every change that the watcher can know.
+/// arrived. From then on, it is told only the changes that [OpenChanges#isLatest] allows.
 ///
-/// Source: decision 0063, and "The barrier" in docs/internals/protocols/watch.md.
+/// Source: decision 0063, and "Order" in docs/internals/protocols/watch.md.
 final class PendingWatchers {
 
   /// How long a watcher with a position waits for more logs before it resyncs. A late log may still
@@ -75,6 +72,7 @@ final class PendingWatchers {
 
   private final ClusterDirectory directory;
   private final Map<NodeId, Feed> feeds;
+  private final Interests interests;
   private final Coverage coverage;
   private final OpenChanges open;
   private final PublishedChanges published;
@@ -96,9 +94,14 @@ final class PendingWatchers {
   /// What a watcher asks for.
   ///
   /// @param from its position; empty if it starts fresh
-  /// @param barrier the number of a barrier that is first sent after the watcher arrived; 0 without
-  ///   a position
-  record Wish(WatchedKeys keys, Optional<WatchPosition> from, long barrier) {}
+  /// @param barrier the number of a barrier that is first sent after the watcher arrived
+  record Wish(WatchedKeys keys, Optional<WatchPosition> from, long barrier) {
+
+    /// A watcher without a position knows nothing, so any barrier will do for it.
+    static Wish fresh(WatchedKeys keys) {
+      return new Wish(keys, Optional.empty(), 1);
+    }
+  }
 
   /// The watchers with the same [Wish].
   private static final class Group {
@@ -108,10 +111,6 @@ final class PendingWatchers {
     /// When the first watcher of the group arrived.
     final long cameNanos;
 
-    /// The newest change of each watched key that had no quorum yet when the barrier was passed;
-    /// empty until then. Later changes are not added, or a busy prefix would never resume.
-    Optional<List<HeldKey>> undecided = Optional.empty();
-
     Group(long cameNanos) {
       this.cameNanos = cameNanos;
     }
@@ -120,6 +119,7 @@ final class PendingWatchers {
   PendingWatchers(
       ClusterDirectory directory,
       Map<NodeId, Feed> feeds,
+      Interests interests,
       Coverage coverage,
       OpenChanges open,
       PublishedChanges published,
@@ -128,6 +128,7 @@ final class PendingWatchers {
     this.renewal = renewal;
     this.directory = directory;
     this.feeds = feeds;
+    this.interests = interests;
     this.coverage = coverage;
     this.open = open;
     this.published = published;
@@ -169,12 +170,6 @@ final class PendingWatchers {
     }
   }
 
-  /// Drops the undecided changes that were noted at the barriers, because the follower has dropped
-  /// its state and reads the logs again.
-  void startOver() {
-    groups.values().forEach(group -> group.undecided = Optional.empty());
-  }
-
   /// Resumes or starts every watcher for which that is possible now. The others keep waiting. All
   /// need a quorum of voters that still answer, and whose logs have been read.
   ///
@@ -214,8 +209,7 @@ final class PendingWatchers {
       WatchPosition placed = placed(from);
       if (sent < MAX_MISSED
           && !open.isUndecided(keys)
-          && isInOrder(wish, placed, origin, turn)
-          && areLatest(published.missed(placed, origin, keys), hasPassed)) {
+          && areLatest(published.missed(placed, origin, keys), wish)) {
         resume(wish, placed, origin, turn);
       }
       return;
@@ -241,47 +235,17 @@ final class PendingWatchers {
     return new WatchPosition(from.epoch(), from.joined(), marks);
   }
 
-  /// Whether the watchers can resume without being sent a change that is older than one they know.
-  ///
-  /// A change that had no quorum here at the barrier may have had one at the watcher's previous
-  /// node. So older changes of that key are suppressed from now on. That is not enough if an older
-  /// change is already among those that the watcher has missed, or if the key is still held back
-  /// for an earlier watcher. Then the key is rewritten to settle it, and the watchers wait.
-  private boolean isInOrder(Wish wish, WatchPosition from, Origin origin, WatchTurn turn) {
-    Group group = groups.get(wish);
-    List<HeldKey> undecided = group.undecided.orElseGet(() -> open.newest(wish.keys()));
-    group.undecided = Optional.of(undecided);
-    boolean isInOrder = true;
-    for (HeldKey held : undecided) {
-      if (open.contains(held.key())
-          && !published.isKnown(held)
-          && (!open.skipTo(held) || published.isMissed(held.key(), from, origin))) {
-        open.resolve(held.key(), turn.nanos());
-        isInOrder = false;
-      }
-    }
-    return isInOrder;
-  }
-
-  /// Whether the published changes of some keys are certainly the latest that a watcher can know.
-  ///
-  /// This node may have skipped a later change, in a part of a log that it has never read. That is
-  /// ruled out if a majority of the logs has been read from the published change to the barrier.
-  /// Usually the next answer brings that about. Otherwise the key is rewritten.
-  private boolean areLatest(Stream<Key> keys, Predicate<Feed> hasPassed) {
-    List<Key> inDoubt = keys.filter(key -> !isLatest(key, hasPassed)).toList();
+  /// Whether the published changes that some watchers have missed [may be
+  /// told][OpenChanges#isLatest]. If not, the next answer usually brings that about. Otherwise the
+  /// key is rewritten.
+  private boolean areLatest(Stream<Key> missed, Wish wish) {
+    long version = interests.versionOf(wish.keys());
+    List<Key> inDoubt =
+        missed
+            .filter(key -> !open.isLatest(key, published.places(key), wish.barrier(), version))
+            .toList();
     unconfirmed.addAll(inDoubt);
     return inDoubt.isEmpty();
-  }
-
-  private boolean isLatest(Key key, Predicate<Feed> hasPassed) {
-    Map<NodeId, Place> places = published.places(key);
-    return coverage.isInEveryQuorum(
-        key,
-        feed ->
-            places.get(feed.node) instanceof Place place
-                && feed.isReadSince(place)
-                && hasPassed.test(feed));
   }
 
   /// The keys that must be rewritten before some watchers can resume.
@@ -333,6 +297,7 @@ final class PendingWatchers {
 
   /// Moves a group to the running watchers, and returns their numbers.
   private List<Long> enter(Wish wish, Origin origin) {
+    interests.admit(wish.keys(), wish.barrier());
     List<Long> numbers = List.copyOf(groups.remove(wish).deadlines.keySet());
     for (long number : numbers) {
       wishes.remove(number);

@@ -67,10 +67,6 @@ final class PublishedChanges {
         : !isLater(held, known.held());
   }
 
-  boolean contains(Key key) {
-    return latest.containsKey(key);
-  }
-
   /// The report with the later version. Of two with the same version, the deleted one is later: it
   /// is the expiry of that value.
   static HeldKey laterWrite(HeldKey one, HeldKey other) {
@@ -159,7 +155,7 @@ final class PublishedChanges {
   }
 
   /// Whether [#since] would return a change of this key.
-  boolean isMissed(Key key, WatchPosition position, Origin origin) {
+  private boolean isMissed(Key key, WatchPosition position, Origin origin) {
     Chosen chosen = latest.get(key);
     return chosen != null
         && isWritten(chosen.held())
