@@ -14,9 +14,11 @@ import io.trefoil.wire.packet.PacketOpener;
 import io.trefoil.wire.proto.PacketProto;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /// Sends a message through the real wire format, as between nodes of different releases.
@@ -28,11 +30,7 @@ public final class VirtualWire {
 
   /// The fields that the earlier release does not know, each with the cluster version that it
   /// needs. A field that needs only the oldest version is one that older nodes may ignore.
-  public static final Map<String, Integer> NEWER_FIELDS =
-      Map.of(
-          "ClusterMap.version", 13,
-          "Advanced.version", 13,
-          "GenesisPromised.max_version", ClusterVersion.OLDEST);
+  public static final Map<String, Integer> NEWER_FIELDS = newerFields();
 
   static final String UNDERSTOOD = "what a node says is understood";
   static final String ALLOWED = "a packet has only fields that its version allows";
@@ -58,6 +56,14 @@ public final class VirtualWire {
   /// @param violated takes a broken rule, and a description
   VirtualWire(BiConsumer<String, String> violated) {
     this.violated = violated;
+  }
+
+  private static Map<String, Integer> newerFields() {
+    Map<String, Integer> fields = new TreeMap<>();
+    fields.put("ClusterMap.version", 13);
+    fields.put("Advanced.version", 13);
+    fields.put("GenesisPromised.max_version", ClusterVersion.OLDEST);
+    return Collections.unmodifiableMap(fields);
   }
 
   /// The envelope as a node of this release decodes it; empty if that node drops it.
