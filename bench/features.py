@@ -9,6 +9,7 @@ import socket
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from statistics import median
 
@@ -20,6 +21,7 @@ QUIET_WATCHERS = {"1 quiet watcher": ["prefix=settings/"],
                   "1,000 quiet watchers": [f"prefix=settings/{n}/" if n % 2 else f"key=lock:{n}" for n in range(1000)]}
 WATCHERS = QUIET_WATCHERS | {"1 watcher of all keys": ["prefix="]}
 SAMPLES = 300
+POLLERS = 6
 
 
 def features(options):
@@ -46,6 +48,7 @@ def features(options):
                     yield "writes, plain" if label == "plain" else f"writes, {label} (× plain)", name, figures
                 others = {}
             if not options.brief:
+                yield from ((row, name, figures) for row, figures in beside_new_watches(watched, options))
                 yield "from a write to its event", name, event_delays(watched)
                 yield "from a new watch to its begin", name, begin_delays(watched)
     if not options.no_etcd:
@@ -110,6 +113,35 @@ def watching(cluster, queries):
         yield
         if ended:
             raise SystemExit(f"{cluster.name}: a watch has ended or begun again: {ended[0][-300:]}")
+
+
+def beside_new_watches(cluster, options):
+    """One client's writes beside 200 long polls a second, while the logs of the voters are full."""
+    def turn(prefix):
+        done, polls = threading.Event(), []
+
+        def poll(n):
+            link, due = http.client.HTTPConnection("127.0.0.1", cluster.port + n % 3), time.monotonic()
+            while not done.wait(due - time.monotonic()):
+                link.request("GET", f"/v1/watch?prefix={prefix()}&wait=1s")
+                answer = link.getresponse()
+                polls.append(answer.read() and answer.status == 200)
+                due += POLLERS / 200
+
+        with ThreadPoolExecutor(POLLERS) as pool:
+            pollers = [pool.submit(poll, n) for n in range(POLLERS)]
+            figures = trial(cluster, Load(1, reads=0, clients=1), options.seconds)
+            done.set()
+        if any(each.result() for each in pollers) or not all(polls):
+            raise SystemExit(f"{cluster.name}: a poll has failed")
+        return figures | {"polls_per_s": len(polls) / options.seconds}
+
+    with watching(cluster, WATCHERS["1 quiet watcher"]):
+        cluster.load(range(22_000), value_bytes=100)
+        prefixes = [lambda: "jobs/1/", lambda: f"jobs/{secrets.randbelow(10 ** 20):020}/"]
+        alternate(prefixes, turn, 3)
+        rows = "one writer, beside polls of one prefix", "one writer, beside polls of new prefixes (× one prefix)"
+        return zip(rows, alternate(prefixes, turn, options.rounds))
 
 
 def delays(sample):

@@ -124,7 +124,7 @@ public final class WatchCodec {
     List<HeldKey> changes =
         in.repeated(WatchProto.Changes.CHANGES_FIELD_NUMBER, ListingCodec::heldKey);
     long end = in.varint(WatchProto.Changes.END_FIELD_NUMBER);
-    unless(end >= first - 1, "end");
+    unless(end >= first - 1 && end < Long.MAX_VALUE, "end");
     List<Integer> gaps = ModelCodec.partitions(in.uint32s(WatchProto.Changes.GAPS_FIELD_NUMBER));
     long epoch = in.varint(WatchProto.Changes.EPOCH_FIELD_NUMBER);
     long barrier = in.varint(WatchProto.Changes.BARRIER_FIELD_NUMBER);
