@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
@@ -150,6 +151,11 @@ public final class NodeVerticle extends AbstractVerticle {
     LOG.infof(
         "Keys for peer encryption, the first for sending, all accepted: %s",
         configuration.keys().get());
+    if (configuration.node().maxVersion() < ClusterVersion.NEWEST) {
+      LOG.infof(
+          "trefoil.cluster.max-version keeps the cluster's version from rising above %d. Remove it to finish the upgrade.",
+          configuration.node().maxVersion());
+    }
     configuration.keys().follow(vertx);
     RecoveredState recoveredState =
         configuration.sync().always() ? store.recovered() : store.recovered().unsynced();
