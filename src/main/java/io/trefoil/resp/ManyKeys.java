@@ -68,6 +68,8 @@ public final class ManyKeys {
     return List.of(words.getFirst(), words.get(index));
   }
 
+  /// A failed part cancels the others. They refer to the command and its values until the node has
+  /// answered them, so the command ends only then.
   private Uni<Reply> inParts() {
     return Multi.createFrom()
         .range(1, words.size())
@@ -76,6 +78,8 @@ public final class ManyKeys {
         .merge(KEYS_AT_ONCE)
         .onItem()
         .ignoreAsUni()
+        .onFailure()
+        .call(session.caller()::idle)
         .<Reply>map(_ -> values.length == 0 ? Reply.of(count) : new Reply.Array(List.of(values)))
         .onFailure(_ -> writes)
         .transform(

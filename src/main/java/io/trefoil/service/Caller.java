@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
@@ -29,6 +30,8 @@ public final class Caller {
 
   /// How many of its operations wait in the node's queue.
   final AtomicInteger waitingOperations = new AtomicInteger();
+
+  final PendingWork pending = new PendingWork();
 
   /// Who gave a caller its name. The same name in two realms is two callers.
   enum Realm {
@@ -152,6 +155,11 @@ public final class Caller {
 
   Origin origin() {
     return origin;
+  }
+
+  /// Completes when the node has answered all operations of this caller, also the cancelled ones.
+  public Uni<Void> idle() {
+    return Uni.createFrom().emitter(done -> pending.whenIdle(() -> done.complete(null)));
   }
 
   /// False if its token was revoked or has expired, or its rights have changed.

@@ -17,11 +17,15 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.service.problem.OutcomeProblems;
+import io.trefoil.service.problem.Problem;
+import io.trefoil.service.problem.ProblemException;
+import io.trefoil.service.problem.ProblemKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /// Reads a listing part by part, so that a long listing is never in memory as a whole.
@@ -58,6 +62,7 @@ public final class KeyCursor implements AutoCloseable {
   private Optional<Key> behindListed;
   private Optional<Key> after;
   private int left;
+  private boolean isClosed;
   private Unavailable unavailable = Unavailable.NONE;
 
   /// The least number of keys to ask for.
@@ -153,15 +158,20 @@ public final class KeyCursor implements AutoCloseable {
   /// Counts the keys and folders.
   public Uni<KeyCount> count() {
     boolean isOfAll = level.hasAllKeys() && after.isEmpty() && left == Integer.MAX_VALUE;
-    return service.rates.await(
-        caller.client(),
-        1,
-        _ -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(KeyCount.NONE));
+    return atRate(
+        () -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(KeyCount.NONE));
   }
 
+  /// A part that is under way asks for no further page, but keeps the listing's place until it
+  /// ends.
   @Override
   public void close() {
-    place.close();
+    isClosed = true;
+    caller.pending.whenIdle(place::close);
+  }
+
+  private <T> Uni<T> atRate(Supplier<Uni<T>> part) {
+    return caller.pending.track(service.atRate(caller, part));
   }
 
   private Uni<KeyCount> count(KeyCount before) {
@@ -177,9 +187,7 @@ public final class KeyCursor implements AutoCloseable {
   /// values are kept between two parts, because no memory is reserved for them then.
   private Uni<Void> admitted(Function<ReadMemory.Share, Uni<Void>> work) {
     valuesRead = 0;
-    return service
-        .rates
-        .await(caller.client(), 1, _ -> service.withMemory(caller, work))
+    return atRate(() -> service.withMemory(caller, work))
         .invoke(() -> listed.replaceAll(ListedKey::withoutContent));
   }
 
@@ -263,6 +271,12 @@ public final class KeyCursor implements AutoCloseable {
 
   /// Asks the node for one page, and records the partitions that the page leaves out.
   Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most, long timeoutMillis) {
+    if (isClosed) {
+      return Uni.createFrom()
+          .failure(
+              new ProblemException(
+                  Problem.of(ProblemKind.REQUEST_TIMEOUT, "The client broke off.")));
+    }
     Uni<KeysView> page = service.node.keys(scope, behind, most, timeoutMillis, query.isPartial());
     return service
         .traffic()

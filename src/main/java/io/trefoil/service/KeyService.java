@@ -58,7 +58,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /// once, because memory may already be taken when a method returns. A refusal is a
 /// [ProblemException], either thrown or as the failure of the result. An operation that the node
 /// cannot begin in time ends as [Outcome.NotDone] instead. If the result is cancelled, operations
-/// that still wait are not begun.
+/// that still wait are not begun, and memory counts until the node has answered ([PendingWork]).
 @Singleton
 public class KeyService {
 
@@ -128,7 +128,7 @@ public class KeyService {
   /// arrives. The hold is closed when the work ends.
   public <T> Uni<T> upload(Caller caller, Function<Budget.Hold, Uni<T>> work) {
     Budget.Hold hold = memory.requests().open(caller.client());
-    return work.apply(hold).onTermination().invoke(hold::close);
+    return caller.pending.releaseAfter(work.apply(hold), hold::close);
   }
 
   /// The same for a batch or a large value, which first waits unread for its turn ([Intake]).
@@ -240,7 +240,9 @@ public class KeyService {
   }
 
   private Uni<Outcome> send(Caller caller, CallerSource source, Request request, int count) {
-    return node.execute(request, source)
+    return caller
+        .pending
+        .track(node.execute(request, source))
         .onCancellation()
         .invoke(source::leave)
         .invoke(
@@ -440,7 +442,7 @@ public class KeyService {
                                     "snapshot",
                                     "",
                                     KeyService::bytesOfPage,
-                                    node.snapshot(request)))
+                                    caller.pending.track(node.snapshot(request))))
                         .map(answer)));
   }
 
@@ -454,7 +456,8 @@ public class KeyService {
   public Uni<KeyView> explain(Caller caller, Key key) {
     caller.require(Need.of(Role.READER, visible(caller, key)));
     Budget.Hold hold = explanations.take(caller.client(), 1);
-    return atRate(caller, () -> node.explain(key)).onTermination().invoke(hold::close);
+    return caller.pending.releaseAfter(
+        atRate(caller, () -> caller.pending.track(node.explain(key))), hold::close);
   }
 
   /// Creates a watch, without starting it. It must be closed.
@@ -480,6 +483,7 @@ public class KeyService {
   <T> Uni<T> withMemory(Caller caller, Function<ReadMemory.Share, Uni<T>> work) {
     return readMemory.use(
         caller.client(),
+        caller.pending,
         share -> {
           caller.requireCurrent();
           return work.apply(share);
@@ -496,11 +500,11 @@ public class KeyService {
       return Uni.createFrom().item(Collections.nCopies(requests.size(), OVERLOADED));
     }
     var source = new CallerSource(caller, false);
-    return node.executeAll(
-            requests.stream()
-                .map(each -> each.within(Math.min(left, each.timeoutMillis())))
-                .toList(),
-            source)
+    List<Request> timed =
+        requests.stream().map(each -> each.within(Math.min(left, each.timeoutMillis()))).toList();
+    return caller
+        .pending
+        .track(node.executeAll(timed, source))
         .onCancellation()
         .invoke(source::leave)
         .invoke(outcomes -> traffic.ended(source, requests, outcomes));

@@ -60,17 +60,17 @@ final class ReadMemory {
   /// Runs `work` at once, with a reservation if there is room, and frees its memory when it ends.
   ///
   /// @param work reads the values and makes the answer
-  <T> Uni<T> use(String client, Function<Share, Uni<T>> work) {
+  <T> Uni<T> use(String client, PendingWork pending, Function<Share, Uni<T>> work) {
     var share = new Share(budget.open(client));
-    return Uni.createFrom()
-        .deferred(
-            () -> {
-              admit();
-              share.tryBegin();
-              return work.apply(share);
-            })
-        .onTermination()
-        .invoke(() -> end(share));
+    return pending.releaseAfter(
+        Uni.createFrom()
+            .deferred(
+                () -> {
+                  admit();
+                  share.tryBegin();
+                  return work.apply(share);
+                }),
+        () -> end(share));
   }
 
   private synchronized void enter(Share share) {

@@ -18,6 +18,9 @@ public final class GatedFacade extends FakeFacade {
   /// Operations on that key wait until the test ends this.
   public final CompletableFuture<Void> gate = new CompletableFuture<>();
 
+  /// Where the last operation on that key came from; null before the first.
+  public volatile Source slowSource;
+
   /// Whether pipelines may form groups.
   public volatile boolean survivesFailure;
 
@@ -31,6 +34,7 @@ public final class GatedFacade extends FakeFacade {
     var loop = Vertx.currentContext();
     Uni<Void> ready = Uni.createFrom().voidItem();
     if (request.operation().key().text().equals("slow")) {
+      slowSource = source;
       reached.complete(null);
       ready = Uni.createFrom().completionStage(gate);
     }

@@ -44,6 +44,7 @@ class ReadMemoryTest {
     memory
         .use(
             client,
+            new PendingWork(),
             share -> {
               own.add(share);
               return share.await().chain(() -> begin(share));
@@ -147,6 +148,7 @@ class ReadMemoryTest {
     memory
         .use(
             "a",
+            new PendingWork(),
             _ -> {
               throw new IllegalStateException("no");
             })
@@ -154,7 +156,7 @@ class ReadMemoryTest {
         .with(_ -> {}, refused::add);
     ask("a");
     work.getFirst().fail(new IllegalStateException("no"));
-    memory.use("a", this::begin).subscribe().with(_ -> {}).cancel();
+    memory.use("a", new PendingWork(), this::begin).subscribe().with(_ -> {}).cancel();
     assertEquals(2, refused.size());
     assertEquals(0, budget.used());
   }
@@ -164,7 +166,8 @@ class ReadMemoryTest {
     IntStream.range(0, 3).forEach(_ -> ask("a"));
     Context own = ((VertxInternal) vertx).createEventLoopContext();
     var asked = new CompletableFuture<CompletableFuture<Context>>();
-    Uni<Context> request = memory.use("a", share -> share.await().map(_ -> Vertx.currentContext()));
+    Uni<Context> request =
+        memory.use("a", new PendingWork(), share -> share.await().map(_ -> Vertx.currentContext()));
     own.runOnContext(_ -> asked.complete(request.subscribeAsCompletionStage()));
     CompletableFuture<Context> answer = asked.join();
     work.getFirst().complete("done");
