@@ -92,14 +92,28 @@ public final class ProgramCall {
 
   /// Runs the commands. The result is empty if a watched key has changed.
   Uni<Optional<ProgramAnswer.Replies>> run() {
-    if (hasScript) {
-      session.caller().require(Need.of(Role.SCRIPTER));
-      // EVALSHA has become much longer than what its client sent, and has memory for.
-      if (words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum()
-          > Operation.Call.MAX_BYTES) {
-        throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
-      }
+    if (!hasScript) {
+      return begin();
     }
+    session.caller().require(Need.of(Role.SCRIPTER));
+    // EVALSHA has become much longer than what its client sent, and has memory for.
+    long bytes = words.stream().flatMap(List::stream).mapToLong(Bytes::length).sum();
+    requireFits(bytes);
+    return session
+        .keys()
+        .upload(
+            session.caller(),
+            hold -> Uni.createFrom().voidItem().invoke(() -> hold.grow(bytes)).chain(this::begin));
+  }
+
+  /// Refuses commands with scripts that have this many bytes, if that is too much for one call.
+  static void requireFits(long bytes) {
+    if (bytes > Operation.Call.MAX_BYTES) {
+      throw OutcomeProblems.invalid(ChangeResult.Cause.PROGRAM_TOO_LARGE);
+    }
+  }
+
+  private Uni<Optional<ProgramAnswer.Replies>> begin() {
     if (keys.size() > 1 || !keys.keySet().containsAll(watched.keySet())) {
       return transact();
     }

@@ -27,6 +27,7 @@ final class TransactionRun {
   private final List<Function<ProgramAnswer.Replies, Uni<Reply>>> endings = new ArrayList<>();
 
   private long keptBytes;
+  private long scriptBytes;
 
   TransactionRun(Session session) {
     this.session = session;
@@ -73,6 +74,12 @@ final class TransactionRun {
       case CommandPlan.Run(var words) -> {
         int index = program.size();
         program.add(session.allow(words));
+        if (program.getLast().isScript()) {
+          // Each EVALSHA may have got its own copy of its script.
+          scriptBytes += words.get(1).length();
+          ProgramCall.requireFits(scriptBytes);
+          memory.grow(words.get(1).length());
+        }
         endings.add(
             answer ->
                 session
