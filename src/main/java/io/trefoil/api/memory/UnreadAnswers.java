@@ -143,7 +143,9 @@ public final class UnreadAnswers {
     Budget budget = client.isPresent() ? memory.answers() : memory.unauthenticated();
     Budget.Hold hold = budget.open(client.orElseGet(() -> networkOf(request)));
     Promise<Void> sent = Promise.promise();
-    Runnable count = () -> count(request, hold, bytes + HEAD_BYTES, sent.future(), downloadTime);
+    // The stream of an unread answer still refers to its request, whose own hold has ended.
+    long held = bytes + HEAD_BYTES + request.bytesRead();
+    Runnable count = () -> count(request, hold, held, sent.future(), downloadTime);
     if (isHttp2(request)) {
       channel.eventLoop().execute(() -> whenClosed(channel, response.streamId(), sent));
     } else {

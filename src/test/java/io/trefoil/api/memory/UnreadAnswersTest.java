@@ -141,6 +141,24 @@ class UnreadAnswersTest {
     assertTrue(memory.answers().used() < 6 * ANSWER);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+  void theBodyOfARequestCountsWhileItsAnswerIsUnread(HttpVersion version) throws Exception {
+    server =
+        await(
+            vertx
+                .createHttpServer()
+                .requestHandler(request -> request.body().onSuccess(_ -> answer(request)))
+                .listen(0, "127.0.0.1"));
+
+    slowClient(version)
+        .request(HttpMethod.POST, server.actualPort(), "127.0.0.1", "/")
+        .onSuccess(request -> request.send(value).onSuccess(HttpClientResponse::pause));
+
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> memory.answers().used() > 0);
+    assertTrue(memory.answers().used() > 2 * ANSWER);
+  }
+
   private void awaitAllMemory() {
     Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> memory.answers().used() == 0);
   }
