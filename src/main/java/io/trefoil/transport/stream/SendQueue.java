@@ -1,5 +1,6 @@
 package io.trefoil.transport.stream;
 
+import io.trefoil.core.model.Allowance;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketBatch;
 import java.util.ArrayDeque;
@@ -14,11 +15,11 @@ final class SendQueue {
   /// Messages share a packet up to this size.
   private static final int BATCH_BYTES = 64 << 10;
 
-  private final MemoryBudget budget;
+  private final Allowance budget;
   private final ArrayDeque<OutgoingMessage> messages = new ArrayDeque<>();
   private long bytes;
 
-  SendQueue(MemoryBudget budget) {
+  SendQueue(Allowance budget) {
     this.budget = budget;
   }
 
@@ -26,7 +27,7 @@ final class SendQueue {
   ///
   /// @return false if there is no room for it
   boolean offer(OutgoingMessage message) {
-    if (bytes > 0 && bytes + message.bytes() > QUEUE_BYTES || !budget.take(message.bytes())) {
+    if (bytes > 0 && bytes + message.bytes() > QUEUE_BYTES || !budget.tryTake(message.bytes())) {
       return false;
     }
     messages.add(message);
@@ -52,7 +53,7 @@ final class SendQueue {
 
   /// The socket has taken a packet, or has failed.
   void written(PacketBatch batch) {
-    budget.release(batch.bytes());
+    budget.giveBack(batch.bytes());
   }
 
   /// Drops all messages.
@@ -61,7 +62,7 @@ final class SendQueue {
   int clear() {
     int count = messages.size();
     messages.clear();
-    budget.release(bytes);
+    budget.giveBack(bytes);
     bytes = 0;
     return count;
   }

@@ -2,6 +2,7 @@ package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Allowance;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;

@@ -7,6 +7,6 @@
 ///   change from happening twice. `QuorumCall`, `Acceptance` and `SharedRead` count the answers of
 ///   the voters. `OutcomeOffloader` moves old outcomes to the idempotency table.
 /// - **Scheduling and memory.** `KeyQueue` decides which work the next round of a key gets, and
-///   when it starts. `SlowLane` shares the event loop between long programs and all other work.
-///   `Allowance` counts memory. A mistake here can delay an operation, but not give a wrong answer.
+///   when it starts. `SlowLane` shares the event loop between long programs and all other work. A
+///   mistake here can delay an operation, but not give a wrong answer.
 package io.trefoil.core.register.proposer;
