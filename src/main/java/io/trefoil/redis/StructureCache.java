@@ -11,20 +11,17 @@ import java.util.Optional;
 /// The large collections that were last used in this process, so that the next command need not
 /// decode them again. They are found by their stored bytes, so an entry can never be stale. A
 /// program takes an entry out while it uses it. Thread-safe.
-final class StructureCache {
+public final class StructureCache {
   /// Smaller collections are decoded quickly. The simulator has only those, so its runs do not
   /// depend on each other.
   private static final int MIN_BYTES = 8 << 10;
-
-  /// The cache may take the heap divided by this.
-  private static final int HEAP_DIVISOR = 12;
 
   private static final int ELEMENT_BYTES = 100;
 
   /// A collection with its stored form.
   record Decoded(byte[] bytes, Structure structure) {}
 
-  /// The reference is soft, because the heap has no budget for this cache.
+  /// The reference is soft, so that the cache gives way when the heap is full.
   private record Cached(SoftReference<Decoded> decoded, int length, long weight) {}
 
   /// The most recently used one comes first.
@@ -34,7 +31,15 @@ final class StructureCache {
   @GuardedBy("StructureCache.class")
   private static long weight;
 
+  @GuardedBy("StructureCache.class")
+  private static long maxWeight = 16 << 20;
+
   private StructureCache() {}
+
+  /// Sets about how many bytes the cache may take.
+  public static synchronized void limit(long bytes) {
+    maxWeight = bytes;
+  }
 
   static synchronized Optional<Structure> take(KeyType type, byte[] bytes) {
     for (Iterator<Cached> all = ENTRIES.iterator(); bytes.length >= MIN_BYTES && all.hasNext(); ) {
@@ -54,7 +59,6 @@ final class StructureCache {
     if (length < MIN_BYTES) {
       return;
     }
-    long maxWeight = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
     long own = 2L * length + (long) ELEMENT_BYTES * decoded.structure.elementCount();
     if (own <= maxWeight) {
       decoded.structure.attach(null);

@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.trefoil.runtime.settings.MemoryPlan.Share;
 import java.time.Duration;
 
 /// The budgets for the heap memory that clients can make a node hold, shared by all protocols
@@ -9,7 +10,9 @@ import java.time.Duration;
 /// @param answers answers, from when their values are read until their client has received them
 /// @param unauthenticated requests and answers for which no token has been checked, such as static
 ///   files. They have their own budget, so that they take nothing from clients with a token
-public record ClientMemory(Budget requests, Budget answers, Budget unauthenticated) {
+/// @param subscriptions those of Redis clients, which stay for as long as their clients like
+public record ClientMemory(
+    Budget requests, Budget answers, Budget unauthenticated, Budget subscriptions) {
 
   /// A request or answer of at most this many bytes is *small*. Large ones leave room for it.
   public static final int SMALL_BYTES = 16 << 10;
@@ -17,14 +20,15 @@ public record ClientMemory(Budget requests, Budget answers, Budget unauthenticat
   /// How long a client may take to send a value.
   public static final Duration UPLOAD_TIME = Duration.ofSeconds(30);
 
-  /// Divides nearly half of a heap into the budgets.
+  /// The budgets with their shares of a heap.
   ///
   /// @param heap the size of the heap in bytes
   public static ClientMemory of(long heap) {
     return new ClientMemory(
-        Budget.ofBytes("request-memory", heap / 16 * 3),
-        Budget.ofBytes("answer-memory", heap / 4),
-        Budget.ofBytes("unauthenticated-memory", heap / 24));
+        Budget.ofBytes("request-memory", Share.REQUESTS.of(heap)),
+        Budget.ofBytes("answer-memory", Share.ANSWERS.of(heap)),
+        Budget.ofBytes("unauthenticated-memory", Share.UNAUTHENTICATED.of(heap)),
+        Budget.ofBytes("subscription-memory", Share.SUBSCRIPTIONS.of(heap)));
   }
 
   /// Checks that an answer fits the budget for answers. Nothing stays reserved: the protocol counts

@@ -153,9 +153,7 @@ public final class RegisterMachine
     settings.replicas().forEach(each -> pending.doubt(each.partition(), Long.MIN_VALUE));
     this.retention = new Retention(clock, settings.idempotency(), rules);
     this.replicaTable = new ReplicaTable(self, directory, rules, settings.replicas());
-    this.store =
-        new RegisterStore(
-            replicaTable, counter, rules, memory.bytes() / 2, memory.cachedRegisters());
+    this.store = new RegisterStore(replicaTable, counter, rules, memory);
     var displaced = new DisplacedValues();
     var idempotencyTable = new IdempotencyTable(replicaTable, store, retention);
     this.collector = new TombstoneCollector(settings.collectAfter(), memory.bytes() / 6);
@@ -185,7 +183,7 @@ public final class RegisterMachine
             random,
             settings.interpreter(),
             rules);
-    this.proposer = new Proposer(context, memory.bytes() / 2);
+    this.proposer = new Proposer(context, memory.writeBytes() / 3);
     this.batcher = new Batcher(self, directory, clock, trips, proposer);
     this.coordinator =
         new Coordinator(
@@ -200,7 +198,7 @@ public final class RegisterMachine
             coordinator,
             rules.contains(Rule.LIMIT_CONCURRENCY)
                 ? settings.admission()
-                : AdmissionSettings.fixed(Integer.MAX_VALUE, Integer.MAX_VALUE));
+                : AdmissionSettings.fixed(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE));
     this.partitionReplicas =
         new PartitionReplicas(
             self,

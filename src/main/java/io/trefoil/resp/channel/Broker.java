@@ -21,12 +21,11 @@ public final class Broker {
   private final Map<Topic, Set<Consumer<Delivery>>> subscribers = new ConcurrentHashMap<>();
   private final Map<Topic, Glob> patterns = new ConcurrentHashMap<>();
 
-  /// Subscriptions stay as long as their clients like, so they have a budget of their own.
   private final Budget memory;
 
   /// A broker without subscribers.
   public Broker(ClientMemory clients) {
-    this.memory = Budget.ofBytes("subscription-memory", clients.answers().capacity() / 2);
+    this.memory = clients.subscriptions();
   }
 
   Budget memory() {

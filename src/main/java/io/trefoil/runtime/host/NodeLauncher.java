@@ -13,6 +13,7 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
+import io.trefoil.redis.StructureCache;
 import io.trefoil.redis.program.Program;
 import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.NodeFacade;
@@ -114,6 +115,7 @@ public class NodeLauncher {
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }
+    StructureCache.limit(MemoryPlan.Share.COLLECTIONS.of(configuration.memory().heap()));
     status.setName(configuration.node().name());
     Gauge.builder(
             "trefoil.unencrypted.accepted",

@@ -21,7 +21,7 @@ public interface LimitSettings {
   /// Number of operations that the node works on at once; each 16 KiB of a value count as one more.
   /// Further ones wait for their turn. If not set, the node adapts it so that an operation takes
   /// 500 ms at most on average. Set it if disks or the network are slower than that even without
-  /// load.
+  /// load. A node takes at most one for each 2 MiB of its heap.
   @Bounds(min = "1", max = "1048576")
   OptionalInt operationsAtOnce();
 

@@ -1,6 +1,8 @@
 package io.trefoil.runtime.settings;
 
 import io.quarkus.runtime.ImageMode;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.lua.Sandbox;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +23,7 @@ import org.eclipse.microprofile.config.Config;
 ///
 /// @param program code, classes, compilers, stacks, and what the C library wastes
 /// @param scripts Lua's heap. It is the same in every plan: a script must end alike on all nodes
-/// @param heap Java's heap, of which the budgets of clients, registers, watches and peers are parts
+/// @param heap Java's heap, from which each budget gets its [Share]
 /// @param network Netty's buffers outside the heap
 /// @param store RocksDB's cache with its write buffers, and the [#rowCache]
 public record MemoryPlan(long program, long scripts, long heap, long network, long store) {
@@ -35,6 +38,39 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   private static final long MIN_BYTES = 384 * MIB;
   private static final long MIN_HEAP = 96 * MIB;
   private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,7}) ?([MG])i?B?");
+
+  /// Every budget in the heap, in 48ths of it. The shares add up to more than the heap, because
+  /// work under way counts in several of them at once. Decision 0075 states the bounds of their
+  /// sums.
+  public enum Share {
+    REQUESTS(9),
+    ANSWERS(12),
+    UNAUTHENTICATED(2),
+    SUBSCRIPTIONS(6),
+    WATCHES(6),
+    /// What a replica remembers.
+    REGISTERS(12),
+    /// The batches and rounds of the proposer, and what waits for the disk.
+    WRITES(18),
+    /// A value of the largest size for each slot, since a read begins before its size is known.
+    READS(24),
+    TRANSACTIONS(12),
+    /// Three equal parts: incoming packets, outgoing data, and urgent messages.
+    PEERS(18),
+    /// Decoded collections of the Redis protocol.
+    COLLECTIONS(4);
+
+    private final int parts;
+
+    Share(int parts) {
+      this.parts = parts;
+    }
+
+    /// Its size in a heap of this size.
+    public long of(long heap) {
+      return heap * parts / 48;
+    }
+  }
 
   /// The plan of a process that has yet to get its heap.
   ///
@@ -139,7 +175,19 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
 
   /// The budget for the registers.
   public RegisterMemory registers() {
-    return RegisterMemory.of(heap / 4);
+    return RegisterMemory.of(Share.REGISTERS.of(heap), Share.WRITES.of(heap));
+  }
+
+  /// The limits for the operations of clients. There are never more slots than the heap has room
+  /// for.
+  ///
+  /// @param slots the operator's choice; empty for a limit that adapts
+  public AdmissionSettings admission(OptionalInt slots, int maxOpen) {
+    int room = Math.toIntExact(Share.READS.of(heap) / Value.MAX_BYTES);
+    long transactions = Math.min(Share.TRANSACTIONS.of(heap), 128 * MIB);
+    return slots.isPresent()
+        ? AdmissionSettings.fixed(Math.min(slots.getAsInt(), room), maxOpen, transactions)
+        : AdmissionSettings.adaptive(room, maxOpen, transactions);
   }
 
   /// The part of the store's memory that holds small registers: two fifths, and at most 1 GiB. It
@@ -151,12 +199,12 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
 
   /// The budget for watches: the change log, and what a node with watchers remembers.
   public WatchMemory watches() {
-    return new WatchMemory(Math.min(heap / 8, WatchMemory.LARGEST.bytes()));
+    return new WatchMemory(Math.min(Share.WATCHES.of(heap), WatchMemory.LARGEST.bytes()));
   }
 
-  /// The budget for packets that wait for other nodes. The largest one must fit.
+  /// Each of the three budgets for the packets of other nodes. The largest packet must fit.
   public long peers() {
-    return Math.max(heap / 8, WireLimits.ENCRYPTED_PACKET_BYTES + MIB);
+    return Math.max(Share.PEERS.of(heap) / 3, WireLimits.ENCRYPTED_PACKET_BYTES + MIB);
   }
 
   /// How many connections of clients a process serves by default. Each needs a file descriptor.

@@ -8,7 +8,6 @@ import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.NodeSettings;
-import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -87,7 +86,7 @@ public final class SettingsReader {
         replication(),
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
         Math.min(settings.cluster().maxVersion().orElse(Integer.MAX_VALUE), ClusterVersion.NEWEST),
-        admission(memory),
+        memory.admission(settings.limits().operationsAtOnce(), settings.limits().openOperations()),
         remembered(settings.idempotencyTime()),
         memory.registers(),
         memory.watches(),
@@ -96,13 +95,6 @@ public final class SettingsReader {
         copyPolicy(),
         settings.slowStart(),
         Duration.ZERO);
-  }
-
-  private AdmissionSettings admission(MemoryPlan memory) {
-    LimitSettings limits = settings.limits();
-    return limits.operationsAtOnce().isPresent()
-        ? AdmissionSettings.fixed(limits.operationsAtOnce().getAsInt(), limits.openOperations())
-        : AdmissionSettings.adaptive(memory.heap(), limits.openOperations());
   }
 
   /// Rejects an advertised address that resolves to loopback if seeds are on other machines. This

@@ -52,7 +52,7 @@ final class RegisterNetwork extends PulsedNetwork {
   boolean areDisksFull;
 
   /// The admission of nodes that start from now on. By default no operation of a script waits.
-  AdmissionSettings admission = AdmissionSettings.fixed(10_000, 100);
+  AdmissionSettings admission = AdmissionSettings.fixed(10_000, 100, 128 << 20);
 
   final ToyInterpreter interpreter = new ToyInterpreter();
 
@@ -182,7 +182,7 @@ final class RegisterNetwork extends PulsedNetwork {
               admission,
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
-              RegisterMemory.of(memoryBytes),
+              RegisterMemory.of(memoryBytes, memoryBytes / 2 * 3),
               List.copyOf(replicas.values()),
               interpreter,
               rules);

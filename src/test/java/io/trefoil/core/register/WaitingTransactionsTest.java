@@ -122,7 +122,7 @@ class WaitingTransactionsTest extends TransactionScript {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void transactionsThatWaitForALockLeaveTheirSlotsToOthers(boolean mayWrite) {
-    network.admission = AdmissionSettings.fixed(1, 100);
+    network.admission = AdmissionSettings.fixed(1, 100, 8 << 20);
     network.site(3).start();
     holdB();
     write(add(A, 0), ALL); // Node 3 learns how soon the proposer answers.
@@ -148,7 +148,7 @@ class WaitingTransactionsTest extends TransactionScript {
 
   @Test
   void theQueueOfTransactionsIsLimited() {
-    network.admission = AdmissionSettings.fixed(10_000, 10_000);
+    network.admission = AdmissionSettings.fixed(10_000, 10_000, 128 << 20);
     network.site(3).start();
     for (int i = 0; i < 1 + 1_024; i++) {
       network.ask(3, transfer(1));

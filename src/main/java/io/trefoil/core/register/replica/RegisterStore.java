@@ -14,6 +14,7 @@ import io.trefoil.core.model.table.LogRow;
 import io.trefoil.core.register.protocol.ChangeRecorder;
 import io.trefoil.core.register.protocol.LocalReplicas.WriteListener;
 import io.trefoil.core.register.protocol.PartitionReplica;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
@@ -86,18 +87,10 @@ public final class RegisterStore {
 
   private long requestIds;
 
-  /// @param cacheBytes the approximate memory limit of the cache. The requests and writes that wait
-  ///   for the disk may take the same amount again
-  /// @param cachedRegisters the maximum number of cached registers, not counting those that are
-  ///   being written
   public RegisterStore(
-      ReplicaTable replicaTable,
-      KeyCounter counter,
-      Set<Rule> rules,
-      long cacheBytes,
-      int cachedRegisters) {
-    this.cache = new RegisterCache(cacheBytes, cachedRegisters);
-    this.mostWaiting = cacheBytes;
+      ReplicaTable replicaTable, KeyCounter counter, Set<Rule> rules, RegisterMemory memory) {
+    this.cache = new RegisterCache(memory.bytes() / 2, memory.cachedRegisters());
+    this.mostWaiting = memory.writeBytes() / 3;
     this.counter = counter;
     this.replicaTable = replicaTable;
     this.rules = rules;

@@ -12,6 +12,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.register.protocol.RegisterAlarm;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -37,8 +38,7 @@ class RegisterStoreTest {
           new ReplicaTable(SELF, DIRECTORY, Rule.ALL, List.of()),
           new KeyCounter(),
           Rule.ALL,
-          1 << 20,
-          100);
+          RegisterMemory.of(2 << 20, 3 << 20).withCachedRegisters(100));
 
   /// The node left the partition and came back while the disk was reading.
   @Test
