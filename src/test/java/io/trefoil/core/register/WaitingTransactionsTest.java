@@ -3,11 +3,13 @@ package io.trefoil.core.register;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
@@ -157,6 +159,25 @@ class WaitingTransactionsTest extends TransactionScript {
 
     assertEquals(
         Map.of(last, new Outcome.NotDone(new Outcome.Reason.Overloaded())), network.outcomes);
+  }
+
+  /// An attempt goes on waiting for its lock, and refers to its transaction meanwhile.
+  @Test
+  void transactionsThatHaveTimedOutCountUntilTheirAttemptsHaveEnded() {
+    network.admission = AdmissionSettings.fixed(8, 100, 8 << 20);
+    network.site(3).start();
+    Outcome refused = new Outcome.NotDone(new Outcome.Reason.Overloaded());
+    for (int i = 0; i < 8; i++) {
+      long number = network.ask(3, transaction(put(new Key("k" + i), 1_000_000)).within(10));
+      network.pass(20);
+      assertNotEquals(refused, network.outcomes.get(number));
+    }
+
+    Request large = transaction(put(A, 1_000_000));
+    assertEquals(refused, network.outcomes.get(network.ask(3, large)));
+    committed(ask(transfer(1), ALL));
+    network.run(2_000, connect(ALL));
+    committed(ask(large, ALL));
   }
 
   @Test

@@ -9,6 +9,9 @@ import io.trefoil.core.model.Value;
 /// The size of a value is unknown until it has arrived. So each transaction may fetch one key at a
 /// time, and needs room for the largest value for each further one. Nothing ever waits for this
 /// budget, because the waiter might hold a lock that the others need.
+///
+/// The requests of a running [Attempt] count here too. The attempt refers to them until its last
+/// step has ended, which may be seconds after their clients have timed out and sent the next ones.
 final class FetchBudget {
   private final long maxBytes;
   private long heldBytes;
@@ -28,6 +31,16 @@ final class FetchBudget {
   void unreserve() {
     reservedBytes -= Value.MAX_BYTES;
     Check.that(reservedBytes >= 0, "a reservation ends once");
+  }
+
+  /// Whether a transaction whose request has this size may begin.
+  boolean admits(long bytes) {
+    return bytes <= Hold.SMALL_BYTES || heldBytes + bytes <= maxBytes;
+  }
+
+  /// Counts requests that are already in memory, even beyond the limit. Negative bytes give back.
+  void count(long bytes) {
+    heldBytes += bytes;
   }
 
   /// The values that one reader or attempt keeps.

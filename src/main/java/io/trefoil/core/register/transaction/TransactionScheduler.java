@@ -52,6 +52,10 @@ public final class TransactionScheduler {
 
   /// Starts a transaction, which is answered by its deadline.
   public void begin(OpenOperation operation, RegisterTurn turn) {
+    if (!steps.memory.admits(operation.request.operation().valueBytes())) {
+      operation.fail(new Outcome.Reason.Overloaded(), turn);
+      return;
+    }
     var transaction =
         new OpenTransaction(
             context.clock().number(),
@@ -110,6 +114,7 @@ public final class TransactionScheduler {
     taken.addAll(group.keys);
     for (OpenTransaction each : group.members) {
       waiting.remove(each.number);
+      steps.memory.count(each.function.bytes());
       each.operation.setAsideWhile(attempt::isHeldUp);
     }
     attempt.begin(turn);
@@ -135,6 +140,7 @@ public final class TransactionScheduler {
     group.keys.forEach(taken::remove);
     Check.that(!attempts.isEmpty() || taken.isEmpty(), "attempts give all their keys back");
     for (OpenTransaction each : group.members) {
+      steps.memory.count(-each.function.bytes());
       if (!each.isAnswered() && canRun(each, turn)) {
         queue(each);
       }
