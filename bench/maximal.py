@@ -1,7 +1,12 @@
 #!/usr/bin/env python3
-"""Sends a random mix of the largest requests of every kind to three nodes with little memory. No node may end."""
+"""Sends the largest requests of every kind to three nodes with little memory. No node may end.
+
+For two thirds of the run, the kinds take turns, and all clients send the same kind to the same node. A turn begins with
+small reads, after which the node admits as many operations as it ever does. At the end of a turn, the requests time out,
+or their clients close their connections early. The rest of the run is a random mix."""
 
 import argparse
+import hashlib
 import http.client
 import json
 import random
@@ -19,6 +24,9 @@ MIB = 1 << 20
 LARGE, SMALL, COLLECTIONS = 48, 20_000, 4  # numbers of keys
 MEMBERS = 40_000  # of a collection, which then has nearly 1 MiB
 VALUE = "v" * (MIB - 1000)
+LONG_KEYS = [f"long/{n:0500}" for n in range(2_000)]
+SCRIPT = f"return #'{'v' * 60_000}'"
+SHA = hashlib.sha1(SCRIPT.encode()).hexdigest()
 
 
 def some_large(count):
@@ -51,22 +59,33 @@ REQUESTS = {
     "batch of 1,000 writes": lambda: ("POST", "/v1/kv:batch", lines("PUT", some_small(1000), value="v" * 500)),
     "transaction of large reads": lambda: ("POST", "/v1/kv:transaction", lines("GET", some_large(random.choice([4, 32])))),
     "transaction of 1,000 writes": lambda: ("POST", "/v1/kv:transaction", lines("PUT", some_small(1000), value="v" * 900)),
+    "transaction that fails last": lambda: ("POST", "/v1/kv:transaction", "\n".join(
+        [lines("GET", some_large(3)), lines("PUT", some_small(1), value=VALUE), lines("DELETE", ["absent"], ifMatch="*")])),
     "retried transaction": retried,
     "listing with values": lambda: ("GET", f"/v1/kv?prefix={random.choice(['large/', 'small/'])}&values=true&limit=1000"),
     "count": lambda: ("GET", "/v1/kv?prefix=&count=true"),
+    "listing of long keys": lambda: ("GET", "/v1/kv?prefix=long/&limit=1000"),
+    "count of long keys": lambda: ("GET", "/v1/kv?prefix=long/&count=true"),
     "watch with values": lambda: ("GET", "/v1/watch?prefix=large/&values=true"),
 }
 LENGTHS = "local n = 0 for _, k in ipairs(ARGV) do n = n + redis.call('STRLEN', k) end return n"
+SMALL_READS = "MGET of 1,001 keys"
 COMMANDS = {
+    SMALL_READS: lambda: [["MGET", *some_small(1001)]],
     "script that finds its keys": lambda: [["EVAL_RO", LENGTHS, 1, *some_large(random.choice([4, 33]))]],
+    "script that fails last": lambda: [["EVAL", LENGTHS.replace("return n", "error('late')"), 0, *some_large(4)]],
     "long script": lambda: [["EVAL", f"local a = '{secrets.token_hex(8)}' " + "a = {1, 2, 3} " * 4000 + "return 1", 0]],
     "script that allocates": lambda: [["EVAL", "local t = {} for i = 1, 15 do t[i] = string.rep('x', 900000 + i) end return t", 0]],
-    "MGET of large values": lambda: [["MGET", *some_large(random.choice([7, 48]))]],
+    "MGET of large values": lambda: [["MGET", *some_large(7)]],
+    "MGET that is too large": lambda: [["MGET", *some_large(LARGE)]],
+    "MGET that fails in parts": lambda: [["MGET", *some_large(LARGE), *some_small(1000)]],
     "MGET of 5,000 keys": lambda: [["MGET", *some_small(5000)]],
     "DEL of 2,000 keys": lambda: [["DEL", *some_small(2000)]],
     "pipeline of large reads": lambda: [["GET", key] for key in some_large(40)],
     "pipeline of writes": lambda: [["SET", key, "v" * 400] for key in some_small(500)],
     "MULTI of large reads": lambda: [["MULTI"], *(["GET", key] for key in some_large(4)), ["EXEC"]],
+    "MULTI of too many scripts": lambda: [["SCRIPT", "LOAD", SCRIPT], ["MULTI"],
+                                          *[["SCRIPT", "EXISTS", SHA], ["EVALSHA", SHA, 0]] * 2000, ["EXEC"]],
     "HGETALL": lambda: [["HGETALL", *collections("hash")]],
     "HSET": lambda: [["HSET", *collections("hash"), random.randrange(MEMBERS), random.randrange(10)]],
     "ZADD": lambda: [["ZADD", *collections("zset"), random.randrange(1000), random.randrange(MEMBERS)]],
@@ -78,12 +97,23 @@ COMMANDS = {
 }
 
 
-def request(cluster, method, path, body=None, headers=None, pause=0):
-    """The status of an HTTP request, whose answer is read after a pause. A watch is closed then."""
-    connection = http.client.HTTPConnection("127.0.0.1", cluster.port + random.randrange(3), timeout=60)
+# How a client behaves. Only HTTP can name a timeout, so a Redis client that "times out" leaves instead.
+PATIENT = ["reads", "reads", "reads", "pauses"]
+FAILING = ["times out", "leaves", "leaves", "breaks off"]
+
+
+def request(port, manner, method, path, body="", headers=None):
+    """The status of an HTTP request. A watch is closed after five seconds."""
+    headers = {"Content-Type": "application/x-ndjson", "Content-Length": len(body)} | (headers or {})
+    if manner == "times out" and "/watch" not in path:
+        headers["Trefoil-Timeout"] = f"{random.randint(1, 200)}ms"
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
     try:
-        connection.request(method, path, body, {"Content-Type": "application/x-ndjson"} | (headers or {}))
-        time.sleep(pause + (5 if "/watch" in path else 0))
+        connection.request(method, path, body[:-1] if manner == "breaks off" else body, headers)
+        if manner in ("leaves", "breaks off"):
+            time.sleep(random.random() / 10)
+            return "left"
+        time.sleep(5 if "/watch" in path else 3 if manner == "pauses" else 0)
         answer = connection.getresponse()
         while "/watch" not in path and answer.read(MIB):
             pass
@@ -92,13 +122,16 @@ def request(cluster, method, path, body=None, headers=None, pause=0):
         connection.close()
 
 
-def pipeline(cluster, commands, pause=0):
-    """'OK' or the code of the first error of Redis commands, whose replies are read after a pause."""
+def pipeline(port, manner, commands):
+    """'OK' or the code of the first error of Redis commands."""
     words = ([str(word).encode() for word in command] for command in [*commands, ["PING", "the end"]])
-    with socket.create_connection(("127.0.0.1", cluster.resp_port + random.randrange(3)), timeout=60) as connection:
-        connection.sendall(b"".join(b"*%d\r\n" % len(each) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in each)
-                                    for each in words))
-        time.sleep(pause)
+    sent = b"".join(b"*%d\r\n" % len(each) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in each) for each in words)
+    with socket.create_connection(("127.0.0.1", port), timeout=60) as connection:
+        connection.sendall(sent[:len(sent) * 9 // 10] if manner == "breaks off" else sent)
+        if manner in FAILING:
+            time.sleep(random.random())
+            return "left"
+        time.sleep(3 if manner == "pauses" else 0)
         error, tail = None, b"\n"
         while b"the end" not in tail:
             if not (more := connection.recv(MIB)):
@@ -110,6 +143,7 @@ def pipeline(cluster, commands, pause=0):
 def fill(cluster):
     commands = [["SET", f"large/{n}", VALUE] for n in range(LARGE)] + [["SET", f"half/{n}", VALUE[:MIB // 2]] for n in range(8)]
     commands += [["MSET", *(word for n in range(first, first + 500) for word in (f"small/{n}", "v"))] for first in range(0, SMALL, 500)]
+    commands += [["MSET", *(word for key in LONG_KEYS[first::4] for word in (key, "v"))] for first in range(4)]
     for n in range(COLLECTIONS):
         for first in range(0, MEMBERS, 10_000):
             members = range(first, first + 10_000)
@@ -117,7 +151,7 @@ def fill(cluster):
                          ["ZADD", f"zset:{n}", *(word for member in members for word in (1, member))],
                          ["SADD", f"set:{n}", *members]]
     for command in commands:
-        if all((outcome := pipeline(cluster, [command])) != "OK" for _ in range(5)):
+        if all((outcome := pipeline(cluster.resp_port, "reads", [command])) != "OK" for _ in range(5)):
             raise SystemExit(f"{command[0]} {command[1]} has failed: {outcome}")
 
 
@@ -125,21 +159,30 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.ArgumentDefaultsHelpFormatter)
     parser.add_argument("build", type=Path, help="a quarkus-run.jar, a native executable or a built checkout")
     parser.add_argument("--seconds", type=int, default=600, help="the length of the run")
-    parser.add_argument("--clients", type=int, default=32, help="each sends one request after the other")
+    parser.add_argument("--clients", type=int, default=64, help="each sends one request after the other")
+    parser.add_argument("--only", default="", help="a regular expression for the kinds of requests, such as MGET")
     parser.add_argument("--memory", default="384M", help="of each node")
     parser.add_argument("--port", type=int, default=18900, help="the first of 30 ports")
     options = parser.parse_args()
     outcomes, done = defaultdict(Counter), threading.Event()
+    kinds = [kind for kind in REQUESTS | COMMANDS if re.search(options.only, kind)]
 
-    def client():
+    def choose():
+        """A node, a kind of request, and a manner."""
+        turn, part = divmod((time.monotonic() - began) / (options.seconds * 2 / 3) * len(kinds), 1)
+        if turn >= len(kinds):
+            return random.randrange(3), random.choice(kinds), random.choice(PATIENT * 2 + FAILING)
+        return int(turn) % 3, SMALL_READS if part < 0.2 else kinds[int(turn)], random.choice(PATIENT if part < 0.7 else FAILING)
+
+    def client(number):
         while not done.is_set():
-            # Every fourth period of ten seconds, all clients send the same kind of request.
-            period = int(time.time() / 10)
-            kind = (random if period % 4 else random.Random(period)).choice([*REQUESTS, *COMMANDS])
-            pause = random.choice([0, 0, 0, 3])
+            node, kind, manner = choose()
+            if kind == SMALL_READS and number >= 4:  # These are enough, and more would still be at work afterwards.
+                time.sleep(0.1)
+                continue
             try:
-                outcome = (request(cluster, *REQUESTS[kind](), pause=pause) if kind in REQUESTS
-                           else pipeline(cluster, COMMANDS[kind](), pause))
+                outcome = (request(cluster.port + node, manner, *REQUESTS[kind]()) if kind in REQUESTS
+                           else pipeline(cluster.resp_port + node, manner, COMMANDS[kind]()))
             except (OSError, http.client.HTTPException):
                 outcome = "closed"
             outcomes[kind][outcome] += 1
@@ -149,14 +192,15 @@ def main():
     with Trefoil("Trefoil", options.port, build, resp=True) as cluster:
         cluster.start()
         fill(cluster)
-        for _ in range(options.clients):
-            threading.Thread(target=client, daemon=True).start()
+        began = time.monotonic()
+        for number in range(options.clients):
+            threading.Thread(target=client, args=[number], daemon=True).start()
         anonymous = 0
         for _ in range(options.seconds):
             time.sleep(1)
             anonymous = max(anonymous, *(cluster.mib(n, "RssAnon") for n in cluster.nodes))  # This ends if a node has.
         done.set()
-        cluster.wait("able to write", lambda: pipeline(cluster, [["SET", "after", "all"]]) == "OK", seconds=120)
+        cluster.wait("able to write", lambda: pipeline(cluster.resp_port, "reads", [["SET", "after", "all"]]) == "OK", seconds=120)
         for kind, counts in sorted(outcomes.items()):
             print(f"{kind:30}", ", ".join(f"{count} × {outcome}" for outcome, count in counts.most_common()))
         resident = max(cluster.mib(n, "VmHWM") for n in cluster.nodes)
