@@ -907,7 +907,7 @@ paths:
       operationId: getTimeline
       tags: [Cluster]
       summary: List recent events and admin commands
-      description: The latest 500 that the answering node knows of, those of other members included.
+      description: Up to 1,000 that the answering node knows of, those of other members included.
       parameters:
         - name: after
           in: query

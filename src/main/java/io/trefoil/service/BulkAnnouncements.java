@@ -54,7 +54,14 @@ public final class BulkAnnouncements {
   }
 
   private Uni<Void> note(Caller caller, Action action, String prefix, Optional<String> database) {
-    var operation = new BulkOperation(action, prefix, database, caller.publicName(), caller.host());
+    var operation =
+        new BulkOperation(
+            action,
+            prefix,
+            database,
+            caller.publicName(),
+            caller.host(),
+            caller.may(Need.of(Role.OPERATOR)));
     return rate.await(
         caller.client(),
         1,

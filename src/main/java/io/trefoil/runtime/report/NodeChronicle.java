@@ -132,6 +132,9 @@ final class NodeChronicle {
   void bulkOperation(BulkOperation operation) {
     var fields = new HashMap<>(Map.of("by", operation.by(), "address", operation.address()));
     fields.put("command", operation.action().name().toLowerCase(Locale.ROOT));
+    if (operation.isOfOperator()) {
+      fields.put(Timeline.OF_OPERATOR, "true");
+    }
     if (!operation.prefix().isEmpty()) {
       fields.put("prefix", operation.prefix());
     }
@@ -141,7 +144,8 @@ final class NodeChronicle {
         .filter(last -> !isLongAgo(last.millis()))
         .isEmpty()) {
       var entry =
-          new TimelineEntry(millis.getAsLong(), "bulk-operation", Severity.INFO, message, fields);
+          new TimelineEntry(
+              millis.getAsLong(), Timeline.BULK_OPERATION, Severity.INFO, message, fields);
       lastBulk = Optional.of(entry);
       timeline.accept(entry);
     }

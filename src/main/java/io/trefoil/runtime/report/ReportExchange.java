@@ -41,7 +41,7 @@ final class ReportExchange {
 
   private static final long SECOND = 1_000_000_000;
   private static final int QUESTIONS_PER_SECOND = 100;
-  private static final int MAX_LINES = 500;
+  private static final int MAX_LINES = 1_000;
 
   /// How often a new process is asked for its release, if it does not answer.
   private static final int GREETINGS = 3;

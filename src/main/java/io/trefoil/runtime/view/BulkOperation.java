@@ -9,7 +9,12 @@ import java.util.Optional;
 /// @param by the name of the client, or its address
 /// @param address where the client is
 public record BulkOperation(
-    Action action, String prefix, Optional<String> database, String by, String address) {
+    Action action,
+    String prefix,
+    Optional<String> database,
+    String by,
+    String address,
+    boolean isOfOperator) {
 
   /// What is done. Its name in lower case is its name in the API.
   public enum Action {

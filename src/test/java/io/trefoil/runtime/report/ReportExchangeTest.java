@@ -27,10 +27,14 @@ import io.trefoil.runtime.view.Release;
 import io.trefoil.runtime.view.StatsView;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReportExchangeTest {
 
@@ -255,6 +259,8 @@ class ReportExchangeTest {
   void aFloodOfQuestionsGetsOneReportAtTheAddressOfAMember() {
     for (int i = 0; i < 1_000; i++) {
       note("entry " + i);
+      b.ownEntries().add("n2", bulk("ann", "10.0.0.1", i + "/", true));
+      b.ownEntries().add("n2", bulk("bob", "10.0.0.1", i + "/", false));
     }
     pass(1);
     for (int i = 0; i < 100; i++) {
@@ -264,6 +270,69 @@ class ReportExchangeTest {
         List.of(new Peer(A, new Address("n1", 7400))), network.stream().map(Sent::to).toList());
     assertEquals(
         NodeReport.MAX_ENTRIES, ((NodeReport) network.remove().message()).entries().size());
+  }
+
+  /// A `#` differs in each entry of the flood.
+  @ParameterizedTest
+  @CsvSource({
+    "eve, 10.0.0.1, shop/#/",
+    "eve, host#, #/",
+    "token#, 10.0.0.2, #/",
+    "token#, host#, cache:#"
+  })
+  void noFloodOfBulkOperationsPushesOutThatOfAnotherClient(
+      String by, String address, String prefix) {
+    assertSurvive(
+        bulk("bob", "10.0.0.1", "shop/", false),
+        i ->
+            bulk(
+                by.replace("#", "" + i),
+                address.replace("#", "" + i),
+                prefix.replace("#", "" + i),
+                false));
+  }
+
+  @Test
+  void noCrowdOfClientsPushesOutTheEntriesOfOperators() {
+    assertSurvive(
+        bulk("ann", "10.0.0.1", "orders/", true),
+        i -> bulk("token " + i, "address " + i, i + "/", false));
+  }
+
+  /// A writer can fill the disks again and again.
+  @Test
+  void noRecurringTroublePushesOutOtherKinds() {
+    assertSurvive(entry("lease"), _ -> entry("disk"));
+  }
+
+  /// The entry and an admin command are still known at both nodes after a flood, whether or not
+  /// somebody looks during the flood.
+  private void assertSurvive(TimelineEntry entry, IntFunction<TimelineEntry> flood) {
+    List<TimelineEntry> kept = List.of(entry, entry("admin-command"));
+    for (int i = -kept.size(); i < 5_000; i++) {
+      TimelineEntry next = i < 0 ? kept.get(i + kept.size()) : flood.apply(i);
+      b.ownEntries().add("n2", next);
+      b.timeline().add("n2", next);
+      if (i > 1_000 && i % 50 == 0) {
+        round();
+      }
+    }
+    for (ReportExchange each : List.of(a, b)) {
+      var known = each.timeline().after(0).stream().map(Timeline.Line::entry);
+      assertTrue(known.toList().containsAll(kept));
+    }
+  }
+
+  private static TimelineEntry entry(String kind) {
+    return new TimelineEntry(1, kind, TimelineEntry.Severity.INFO, "", Map.of());
+  }
+
+  private static TimelineEntry bulk(String by, String address, String prefix, boolean isOperator) {
+    var fields = new HashMap<>(Map.of("by", by, "address", address, "prefix", prefix));
+    if (isOperator) {
+      fields.put(Timeline.OF_OPERATOR, "true");
+    }
+    return new TimelineEntry(1, Timeline.BULK_OPERATION, TimelineEntry.Severity.INFO, "", fields);
   }
 
   @Test
