@@ -60,7 +60,7 @@ public final class ManyKeys {
                       // A missing right or a bad key must not leave the command half done.
                       IntStream.range(1, words.size())
                           .forEach(index -> session.allow(part(words, index)));
-                      return new ManyKeys(session, words).inParts();
+                      return session.inParts(new ManyKeys(session, words).inParts());
                     }));
   }
 
@@ -75,7 +75,7 @@ public final class ManyKeys {
         .range(1, words.size())
         .onItem()
         .transformToUni(this::runPart)
-        .merge(KEYS_AT_ONCE)
+        .merge(Math.min(KEYS_AT_ONCE, session.keys().burst()))
         .onItem()
         .ignoreAsUni()
         .onFailure()

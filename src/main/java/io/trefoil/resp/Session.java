@@ -65,6 +65,7 @@ public final class Session {
   private int database;
   private int protocol;
   private boolean hasQuit;
+  private boolean isInParts;
 
   /// The session of a new connection.
   ///
@@ -97,7 +98,18 @@ public final class Session {
     if (caller == null) {
       throw services.log().unauthenticated(origin, "Authentication required.");
     }
-    return caller;
+    return isInParts ? caller.inParts() : caller;
+  }
+
+  /// Runs the many operations of a command that runs alone. They go at the client's rate, and are
+  /// not refused by that limit ([Caller#inParts]).
+  public <T> Uni<T> inParts(Uni<T> parts) {
+    return Uni.createFrom()
+        .voidItem()
+        .invoke(() -> isInParts = true)
+        .replaceWith(parts)
+        .onTermination()
+        .invoke(() -> isInParts = false);
   }
 
   /// Whether the client must authenticate before it may do anything.

@@ -44,7 +44,10 @@ final class TransactionRun {
         .chain(() -> new ProgramCall(session, program, watched).run())
         .chain(
             answer ->
-                answer.map(this::replies).orElseGet(() -> Uni.createFrom().item(Reply.NULL_ARRAY)))
+                answer
+                    .map(this::replies)
+                    .map(session::inParts)
+                    .orElseGet(() -> Uni.createFrom().item(Reply.NULL_ARRAY)))
         .onTermination()
         .invoke(memory::close);
   }

@@ -29,9 +29,12 @@ public final class Caller {
   private final Optional<Instant> expires;
 
   /// How many of its operations wait in the node's queue.
-  final AtomicInteger waitingOperations = new AtomicInteger();
+  final AtomicInteger waitingOperations;
 
-  final PendingWork pending = new PendingWork();
+  /// See [#inParts].
+  final boolean isInParts;
+
+  final PendingWork pending;
 
   /// Who gave a caller its name. The same name in two realms is two callers.
   enum Realm {
@@ -60,6 +63,9 @@ public final class Caller {
       BooleanSupplier isCurrent,
       AccessLog log,
       Optional<Instant> expires) {
+    this.waitingOperations = new AtomicInteger();
+    this.pending = new PendingWork();
+    this.isInParts = false;
     this.expires = expires;
     this.realm = realm;
     this.rights = rights;
@@ -68,6 +74,25 @@ public final class Caller {
     this.log = log;
     String named = realm == Realm.PROVIDER ? name() + " of the identity provider" : name();
     this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : named;
+  }
+
+  private Caller(Caller whole) {
+    this.rights = whole.rights;
+    this.origin = whole.origin;
+    this.isCurrent = whole.isCurrent;
+    this.log = whole.log;
+    this.client = whole.client;
+    this.realm = whole.realm;
+    this.expires = whole.expires;
+    this.waitingOperations = whole.waitingOperations;
+    this.pending = whole.pending;
+    this.isInParts = true;
+  }
+
+  /// The same caller, for the parts of a long request. The rate limit delays them, but never
+  /// refuses them, because that would leave the request half done.
+  public Caller inParts() {
+    return new Caller(this);
   }
 
   /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.

@@ -78,6 +78,9 @@ public final class KeyCursor implements AutoCloseable {
   /// How many values were read since the last wait for the rate.
   private int valuesRead;
 
+  /// Whether a part was asked for. The rate limit refuses only the first one.
+  private boolean hasBegun;
+
   /// Whether the listing may still turn out to be small, so that it need not wait for memory.
   private boolean mayBeSmall = true;
 
@@ -171,7 +174,9 @@ public final class KeyCursor implements AutoCloseable {
   }
 
   private <T> Uni<T> atRate(Supplier<Uni<T>> part) {
-    return caller.pending.track(service.atRate(caller, part));
+    Caller asking = hasBegun ? caller.inParts() : caller;
+    hasBegun = true;
+    return caller.pending.track(service.atRate(asking, part));
   }
 
   private Uni<KeyCount> count(KeyCount before) {

@@ -225,7 +225,7 @@ public class KeyService {
       return send(caller, source, request, count);
     }
     return rates.await(
-        caller.client(),
+        caller,
         count,
         waited -> {
           source.delayMillis = waited;
@@ -276,7 +276,7 @@ public class KeyService {
     }
     long reads = allowed.stream().filter(item -> isRead(item.request)).count();
     return rates.await(
-        caller.client(),
+        caller,
         Math.max(1, items.size()),
         waited ->
             reads == 0
@@ -476,7 +476,7 @@ public class KeyService {
 
   /// Begins work that counts as one operation against the caller's rate.
   <T> Uni<T> atRate(Caller caller, Supplier<Uni<T>> work) {
-    return rates.await(caller.client(), 1, _ -> work.get());
+    return rates.await(caller, 1, _ -> work.get());
   }
 
   /// Runs work that builds an answer of unknown size; see [ReadMemory].

@@ -71,6 +71,17 @@ final class RateLimit {
         .replaceWith(refuse(client));
   }
 
+  /// The same for a caller. A [part of a long request][Caller#inParts] waits however long it takes,
+  /// and `then` receives 0, so that the delay does not use up the part's timeout. A request must
+  /// keep no more than one [#burst] of parts waiting.
+  <T> Uni<T> await(Caller caller, int operations, LongFunction<Uni<T>> then) {
+    if (!caller.isInParts || nanosPerOperation == 0) {
+      return await(caller.client(), operations, then);
+    }
+    long wait = reserve(caller.client(), operations, System.nanoTime(), Long.MAX_VALUE);
+    return wait == 0 ? then.apply(0) : after(wait).chain(() -> then.apply(0));
+  }
+
   /// Counts a refusal, and returns its failure.
   <T> Uni<T> refuse(String client) {
     refusals.count(client);
@@ -83,9 +94,13 @@ final class RateLimit {
   /// Returns how many milliseconds the client must wait, and counts the operations against its
   /// rate. If the wait exceeds [#MAX_DELAY_MILLIS], they are not counted, because the request will
   /// be refused.
-  synchronized long reserve(String client, int operations, long nowNanos) {
+  long reserve(String client, int operations, long nowNanos) {
+    return reserve(client, operations, nowNanos, MAX_DELAY_MILLIS);
+  }
+
+  private synchronized long reserve(String client, int operations, long nowNanos, long maxMillis) {
     long wait = Math.max(0, aheadNanos(client, nowNanos) - BURST_NANOS) / NANOS_PER_MILLI;
-    if (wait <= MAX_DELAY_MILLIS) {
+    if (wait <= maxMillis) {
       count(client, operations, nowNanos);
     }
     return wait;

@@ -43,7 +43,7 @@ final class DatabaseFlush {
     Uni<Void> all =
         session.announceFlush(walks.size() > 1 ? "all" : String.valueOf(session.database()));
     for (DatabaseWalk walk : walks) {
-      all = all.chain(() -> walk.forEachPage(PAGE, this::delete));
+      all = all.chain(() -> walk.forEachPage(Math.min(PAGE, session.keys().burst()), this::delete));
     }
     return all.replaceWith(Reply.OK)
         .onFailure(failure -> mayHaveDeleted && failure instanceof ProblemException)

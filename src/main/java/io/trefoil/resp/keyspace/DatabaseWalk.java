@@ -67,12 +67,13 @@ final class DatabaseWalk {
 
   /// Reads all pages, each after the work on the one before.
   Uni<Void> forEachPage(int size, Function<List<Named>, Uni<?>> work) {
-    return Multi.createBy()
-        .repeating()
-        .uni(() -> next(size).call(work))
-        .whilst(_ -> !prefixes.isEmpty())
-        .onItem()
-        .ignoreAsUni();
+    return session.inParts(
+        Multi.createBy()
+            .repeating()
+            .uni(() -> next(size).call(work))
+            .whilst(_ -> !prefixes.isEmpty())
+            .onItem()
+            .ignoreAsUni());
   }
 
   /// Reads the next page. It may be empty although more follow.

@@ -135,7 +135,7 @@ public final class ScriptingCommands {
       throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
     }
     session.caller().require(Need.of(Role.WRITER, ""));
-    return store.flush(session).replaceWith(Reply.OK);
+    return session.inParts(store.flush(session)).replaceWith(Reply.OK);
   }
 
   private static String sha(Bytes word) {
