@@ -60,7 +60,9 @@ public final class ProgramCall {
   private final int valueBytes;
   private boolean writes;
   private boolean hasScript;
-  private boolean mayLeaveSome;
+
+  /// Whether these are several commands of a pipeline, which need not take effect together.
+  private boolean areNeighbours;
 
   ProgramCall(Session session, List<AllowedCommand> commands, Map<Key, WatchedState> watched) {
     this.session = session;
@@ -80,7 +82,7 @@ public final class ProgramCall {
   public static Uni<List<Reply.Encoded>> neighbours(
       Session session, List<AllowedCommand> commands) {
     var call = new ProgramCall(session, commands, Map.of());
-    call.mayLeaveSome = true;
+    call.areNeighbours = commands.size() > 1;
     return call.run()
         .map(Optional::orElseThrow)
         .chain(
@@ -134,7 +136,11 @@ public final class ProgramCall {
   private Uni<Optional<ProgramAnswer.Replies>> transact() {
     var transaction =
         new ProgramTransaction(
-            program(words.size()), keys.keySet(), watched, new CallerKeys(session.caller()));
+            program(words.size()),
+            keys.keySet(),
+            watched,
+            new CallerKeys(session.caller()),
+            areNeighbours);
     Request request = session.request(transaction);
     long millis = request.timeoutMillis() + MILLIS_PER_KEY * transaction.size();
     return session
@@ -193,7 +199,7 @@ public final class ProgramCall {
     }
     Program program =
         program(
-            mayLeaveSome
+            areNeighbours
                 ? Math.clamp(READ_BYTES / (found.foundBytes() + 1), 1, words.size())
                 : words.size());
     LongFunction<Program.Result> run =

@@ -84,6 +84,10 @@ public sealed interface Operation {
     /// The limit on the total size of the values that it reads, in bytes.
     int MAX_READ_BYTES = 4 << 20;
 
+    /// The limit on the total size of the values that an [optional][#isOptional] transaction locks,
+    /// in bytes. A lock is stored and sent with its key's value, even if nobody needs that.
+    int MAX_OPTIONAL_BYTES = 512 << 10;
+
     /// The keys that it is known to use; at least one. It may ask its workspace for others too.
     /// These are then locked, and it runs again.
     SortedSet<Key> keys();
@@ -99,6 +103,13 @@ public sealed interface Operation {
 
     /// False if it only reads. It then takes no locks, unless its keys keep changing.
     boolean mayWrite();
+
+    /// Whether its client only wants to save time, and can also run the parts one by one. Such a
+    /// transaction rather ends without an effect than locks large values, or waits long for its
+    /// commit.
+    default boolean isOptional() {
+      return false;
+    }
 
     /// At least the number of its [#keys], and at least as often as it writes any one key.
     int size();

@@ -31,12 +31,18 @@ public final class ProgramTransaction implements Operation.Transaction {
   private final SortedSet<Key> keys;
   private final boolean needsValues;
   private final boolean mayWrite;
+  private final boolean isOptional;
   private final int bytes;
 
   /// @param named the keys that the commands name
   public ProgramTransaction(
-      Program program, Collection<Key> named, Map<Key, WatchedState> watched, KeyAccess access) {
+      Program program,
+      Collection<Key> named,
+      Map<Key, WatchedState> watched,
+      KeyAccess access,
+      boolean isOptional) {
     this.program = program;
+    this.isOptional = isOptional;
     this.watched = watched;
     this.access = access;
     this.keys = new TreeSet<>(named);
@@ -117,6 +123,11 @@ public final class ProgramTransaction implements Operation.Transaction {
   @Override
   public boolean mayWrite() {
     return mayWrite;
+  }
+
+  @Override
+  public boolean isOptional() {
+    return isOptional;
   }
 
   @Override

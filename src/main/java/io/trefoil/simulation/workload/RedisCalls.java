@@ -78,7 +78,8 @@ public final class RedisCalls {
                     Program.COMMANDS.find(words.getFirst()).orElseThrow().keys().in(words).stream())
             .map(name -> new Key(name.text()))
             .toList();
-    return new ProgramTransaction(program, named, Collections.emptyMap(), new KnownKeys(keys));
+    return new ProgramTransaction(
+        program, named, Collections.emptyMap(), new KnownKeys(keys), false);
   }
 
   /// A call of any kind.

@@ -130,6 +130,7 @@ final class Turmoil extends PulsedNetwork {
 
   private boolean isRepeating;
   private boolean hasTransactions;
+  private boolean areOptional;
   private boolean hasSlowReads;
 
   private boolean hasPulsed;
@@ -170,6 +171,13 @@ final class Turmoil extends PulsedNetwork {
     turmoil.hasTransactions = true;
     turmoil.hasSlowReads = seed % 3 == 0;
 
+    return turmoil;
+  }
+
+  /// The same with optional transactions, whose late commits are withdrawn.
+  static Turmoil withdrawing(long seed, Set<Rule> rules, boolean moves) {
+    Turmoil turmoil = transacting(seed, rules, moves);
+    turmoil.areOptional = true;
     return turmoil;
   }
 
@@ -411,7 +419,9 @@ final class Turmoil extends PulsedNetwork {
         boolean isRead =
             operation instanceof Operation.Get
                 || operation instanceof OperationList list && !list.mayWrite();
-        if (isRead || !isRepeating || random.nextBoolean()) {
+        if (areOptional && operation instanceof OperationList list) {
+          ask(call, requestOf(call, new OptionalTransaction(list), 0));
+        } else if (isRead || !isRepeating || random.nextBoolean()) {
           ask(call, requestOf(call, operation, 0));
         } else {
           long timeout = Request.DEFAULT_TIMEOUT_MILLIS * 1_000_000;

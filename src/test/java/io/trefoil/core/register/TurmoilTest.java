@@ -111,6 +111,18 @@ class TurmoilTest {
     assertTrue(committed > 2L * histories, "enough transactions commit");
   }
 
+  @Test
+  void everyHistoryWithWithdrawnCommitsIsStrictlySerializable() {
+    LongStream.range(Seeds.any(), Seeds.any() + HISTORIES / 10)
+        .parallel()
+        .forEach(
+            seed -> {
+              History history = Turmoil.withdrawing(seed, Rule.ALL, seed % 2 == 1).run();
+              assertEquals(
+                  Optional.empty(), Linearizability.violation(history), () -> "seed " + seed);
+            });
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"WAIT_FOR_LOCKS", "MATCH_LOCKS", "KEEP_DECISIONS", "READ_TWICE"})
   @Tag("slow")

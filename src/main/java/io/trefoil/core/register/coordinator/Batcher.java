@@ -240,9 +240,8 @@ public final class Batcher {
   /// could time out on their way, and have an unknown outcome.
   private static void shed(KeyBatch batch, RegisterTurn turn) {
     for (OpenOperation each : List.copyOf(batch.waiting)) {
-      Deadline deadline = each.deadline();
       if (each.request.operation() instanceof Operation.Call
-          && deadline.leftNanos(turn.now()) < turn.nanos() - deadline.sinceNanos()) {
+          && each.deadline().isHalfOver(turn.now())) {
         each.fail(new Outcome.Reason.Overloaded(), turn);
       }
     }
@@ -332,8 +331,15 @@ public final class Batcher {
     batch.waiting.removeIf(OpenOperation::isAnswered);
     if (!expire(batch, batch.operations, turn)) {
       end(batch, 0, turn);
+    } else if (turn.nanos() >= batch.withdrawalNanos) {
+      // The last proposer may have the change in its own replica, and be unable to send it.
+      batch.withdrawalNanos = Long.MAX_VALUE;
+      chooseProposer(batch, turn);
+      send(batch, turn);
     } else if (turn.nanos() < batch.repeatNanos) {
       wake(batch, turn);
+    } else if (batch.withdrawalNanos != Long.MAX_VALUE) {
+      send(batch, turn); // No other proposer gets the change, so that none gets stuck with it.
     } else {
       repeat(batch, turn);
     }

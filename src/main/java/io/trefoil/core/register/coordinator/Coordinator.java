@@ -136,9 +136,11 @@ public final class Coordinator {
   public OpenOperation runPart(
       Operation part,
       RoundTrip.Topic topic,
+      Optional<Withdrawal> withdrawal,
       BiConsumer<Outcome, RegisterTurn> then,
       RegisterTurn turn) {
     var operation = new OpenOperation(Request.of(part), topic, open, then);
+    operation.withdrawal = withdrawal;
     if (trips.mayAsk(topic.partition())) {
       batcher.add(operation, 0, turn);
     } else {

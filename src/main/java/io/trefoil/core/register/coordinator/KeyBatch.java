@@ -60,6 +60,9 @@ final class KeyBatch {
   /// When the batch is sent again if it has no answer by then.
   long repeatNanos;
 
+  /// When the [Withdrawal] of a change is due; [Long#MAX_VALUE] if none is ahead.
+  long withdrawalNanos = Long.MAX_VALUE;
+
   /// The time for which the batch's alarm is set.
   long alarmNanos;
 
@@ -85,6 +88,7 @@ final class KeyBatch {
         Check.that(!next.mayBeApplied, "a change that may be applied gets no second batch");
         changes.add(next);
         bytes += next.request.bytes();
+        next.withdrawal.ifPresent(due -> withdrawalNanos = due.nanos());
         untilMillis =
             Math.clamp(wallMillis + next.leftMillis(now), untilMillis, HybridTimestamp.LAST_MILLIS);
       }
@@ -104,22 +108,29 @@ final class KeyBatch {
       if (change.isAnswered()) {
         break;
       }
-      open.add(change.request.within(change.leftMillis(now)));
+      open.add(change.requestAt(now));
     }
     long leftMillis = 0;
     boolean hasReads = false;
     for (OpenOperation operation : operations) {
-      leftMillis = Math.max(leftMillis, operation.leftMillis(now));
+      leftMillis =
+          Math.max(
+              leftMillis,
+              operation.withdrawal.isEmpty()
+                  ? operation.leftMillis(now)
+                  : operation.requestAt(now).timeoutMillis());
       hasReads |= operation.needsRecord();
     }
     return new Submit(
         topic.key(), number, wallMillis, leftMillis, untilMillis, open, hasReads, lane);
   }
 
-  /// When the alarm must fire next: at the next retry, or at the first deadline of an unanswered
-  /// operation, including those that wait for a later batch.
+  /// When the alarm must fire next: at the next retry or withdrawal, or at the first deadline of an
+  /// unanswered operation, including those that wait for a later batch.
   long dueNanos() {
-    return Math.min(repeatNanos, Math.min(firstDeadline(operations), firstDeadline(waiting)));
+    return Math.min(
+        Math.min(repeatNanos, withdrawalNanos),
+        Math.min(firstDeadline(operations), firstDeadline(waiting)));
   }
 
   private static long firstDeadline(Collection<OpenOperation> some) {

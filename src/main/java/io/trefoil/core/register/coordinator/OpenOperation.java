@@ -36,6 +36,8 @@ public final class OpenOperation {
   /// The proposer's answer to the batch that applied the change; null before that.
   RegisterMessage.Applied applied;
 
+  Optional<Withdrawal> withdrawal = Optional.empty();
+
   private final Set<OpenOperation> open;
   private final BiConsumer<Outcome, RegisterTurn> client;
   private boolean isAnswered;
@@ -98,6 +100,17 @@ public final class OpenOperation {
   /// The milliseconds until the deadline, but at least 1.
   long leftMillis(Now now) {
     return Math.max(1, deadline().leftNanos(now) / 1_000_000);
+  }
+
+  /// What a proposer is asked to do now, with the time that it may spend on it.
+  Request requestAt(Now now) {
+    if (withdrawal.isEmpty()) {
+      return request.within(leftMillis(now));
+    }
+    long nanos = withdrawal.get().nanos() - now.nanos();
+    return nanos > 0
+        ? request.within(Math.ceilDiv(nanos, 1_000_000))
+        : Request.of(withdrawal.get().substitute()).within(leftMillis(now));
   }
 
   /// Gives the client its outcome. Only the first call has an effect.

@@ -25,6 +25,11 @@ public record Deadline(long nanos, long wallMillis, long sinceNanos) {
     return Math.max(0, nanos - now.nanos());
   }
 
+  /// Whether less time is left than has passed since the wait began.
+  public boolean isHalfOver(Now now) {
+    return leftNanos(now) < now.nanos() - sinceNanos;
+  }
+
   /// The later of the two.
   public Deadline max(Deadline other) {
     return new Deadline(

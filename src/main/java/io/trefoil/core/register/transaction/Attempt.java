@@ -11,12 +11,15 @@ import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.TransactionStep;
+import io.trefoil.core.register.coordinator.Withdrawal;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
+import io.trefoil.core.register.quorum.RoundTrips;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,12 +33,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// One attempt to run a group of transactions, by two-phase locking and a commit in one register:
-/// 1. **Lock** the first key. This is the primary lock.
+/// 1. **Lock** one key, usually the first. This is the primary lock.
 /// 2. **Lock** all other keys at once. Each of these locks names the primary lock.
 /// 3. **Decide.** Run the transactions on the records that came with the locks ([Decision]). If one
 ///    asks for further keys, lock these too, and run it again.
 /// 4. **Commit.** Store all writes in the primary lock, if it is still there. Answer the clients.
-/// 5. **Release** the other keys with their writes, and then the first key.
+/// 5. **Release** the other keys with their writes, and then the primary lock.
 ///
 /// Another node frees a lock of ours only after the primary lock has a decision or is gone, and a
 /// lock that is gone never returns. So if the commit finds the primary lock, all other locks are
@@ -44,6 +47,12 @@ import java.util.function.Predicate;
 /// Source: Peng and Dabek, Large-scale Incremental Processing Using Distributed Transactions and
 /// Notifications (Percolator), 2010.
 final class Attempt {
+  /// The least time for the commit of an optional transaction. Others may wait for its locks.
+  private static final long MIN_COMMIT_NANOS = 300_000_000;
+
+  /// On slow or distant nodes, that commit may take so many timeouts for a round trip.
+  private static final int TIMEOUTS_PER_COMMIT = 4;
+
   private final TransactionSteps steps;
   private final TransactionId id;
   private final TransactionGroup group;
@@ -67,6 +76,9 @@ final class Attempt {
 
   /// True from the moment at which the commit is sent, unless it is known to have failed.
   private boolean mayBeCommitted;
+
+  /// The size of the values under its locks.
+  private int lockedBytes;
 
   /// The five steps above are one task, and each release after [#giveUp] is another.
   private int openTasks = 1;
@@ -98,11 +110,27 @@ final class Attempt {
 
   void begin(RegisterTurn turn) {
     advanced(turn);
-    Key first = group.keys.first();
-    var others =
-        new FanOut<>(group.keys.tailSet(first, false), () -> isLocking, this::lock, this::decide)
-            .within(steps.memory);
+    Key first = primaryKey();
+    List<Key> rest = group.keys.stream().filter(key -> !key.equals(first)).toList();
+    var others = new FanOut<>(rest, () -> isLocking, this::lock, this::decide).within(steps.memory);
     lock(first, others::run, turn);
+  }
+
+  /// An optional transaction prefers a key that another node proposes. If this node's streams are
+  /// blocked, a large commit then reaches no replica. In the own replica, it would hold up all
+  /// rounds of this node on that key.
+  private Key primaryKey() {
+    RoundTrips trips = steps.context.trips();
+    return group.keys.stream()
+        .filter(
+            key ->
+                !group.isOptional() || !trips.live().isFirstChoice(trips.voters(partitionOf(key))))
+        .findFirst()
+        .orElse(group.keys.first());
+  }
+
+  private int partitionOf(Key key) {
+    return steps.context.directory().partitionOf(key);
   }
 
   private void lock(Key key, Consumer<RegisterTurn> done, RegisterTurn turn) {
@@ -141,7 +169,9 @@ final class Attempt {
     }
     Record record = step.record().orElseThrow();
     decision.read(key, group.needsValue(key) ? record : record.withoutContent(), step.recalled());
-    if (decision.readBytes() > Operation.Transaction.MAX_READ_BYTES) {
+    lockedBytes += record.valueBytes();
+    if (decision.readBytes() > Operation.Transaction.MAX_READ_BYTES
+        || (group.isOptional() && lockedBytes > Operation.Transaction.MAX_OPTIONAL_BYTES)) {
       readTooMuch(new Outcome.Invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE), turn);
     } else if (!memory.resize(decision.heldBytes())) {
       readTooMuch(new Outcome.NotDone(new Outcome.Reason.Overloaded()), turn);
@@ -217,6 +247,12 @@ final class Attempt {
     Check.that(!mayBeCommitted, "an attempt commits once");
     Check.that(lockRequests.isEmpty(), "all lock requests end before the commit");
     Optional<Deadline> deadline = decision.deadline();
+    if (isLocking
+        && group.isOptional()
+        && deadline.filter(each -> each.isHalfOver(turn.now())).isPresent()) {
+      giveUp(turn); // Too little time may be left to withdraw the commit.
+      failIfOptional(turn);
+    }
     if (!isLocking || deadline.isEmpty()) {
       giveUp(turn);
       taskEnded(turn);
@@ -241,8 +277,23 @@ final class Attempt {
     steps.send(
         commit,
         steps.topic(primary.key(), deadline.get(), trace),
+        group.isOptional() ? Optional.of(withdrawal(deadline.get(), turn)) : Optional.empty(),
         (step, later) -> commitEnded(step, stored, later),
         turn);
+  }
+
+  /// A commit is often too large for a datagram, and never arrives if TCP is blocked. Its
+  /// substitute is small, and always refused, because it names a version that is reserved for a
+  /// write.
+  private Withdrawal withdrawal(Deadline deadline, RegisterTurn turn) {
+    Key key = locks.getFirst().key();
+    Version noLock = decision.records().get(key).lock().orElseThrow().versionAfter(Version.NONE);
+    long tripsNanos =
+        TIMEOUTS_PER_COMMIT * steps.context.trips().quorumTimeoutNanos(partitionOf(key));
+    long waitNanos = Math.max(MIN_COMMIT_NANOS, tripsNanos) + transferNanos;
+    return new Withdrawal(
+        turn.nanos() + Math.min(waitNanos, deadline.leftNanos(turn.now()) / 2),
+        new TransactionStep.Release(DecidedWrite.nothing(new LockId(key, noLock))));
   }
 
   private void commitEnded(
@@ -286,8 +337,16 @@ final class Attempt {
   private void aborted(RegisterTurn turn) {
     mayBeCommitted = false;
     decision.aborted();
+    failIfOptional(turn);
     releaseUnchanged(turn);
     taskEnded(turn);
+  }
+
+  /// Optional transactions do not try again, because the next commit would probably fail too.
+  private void failIfOptional(RegisterTurn turn) {
+    if (group.isOptional()) {
+      group.members.forEach(each -> each.fail(new Outcome.Reason.TimedOut(), turn));
+    }
   }
 
   /// Frees all locks, including those that are granted later. Does nothing once the commit has

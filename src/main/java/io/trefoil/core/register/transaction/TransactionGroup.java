@@ -67,6 +67,7 @@ final class TransactionGroup {
     return members.size() < MAX_MEMBERS
         && !members.getFirst().runsAlone
         && !next.runsAlone
+        && next.function.isOptional() == isOptional()
         && size + next.size() <= Operation.Transaction.MAX_SIZE
         && bytes + next.function.bytes() <= Operation.Transaction.MAX_WRITE_BYTES;
   }
@@ -78,6 +79,11 @@ final class TransactionGroup {
     bytes += next.function.bytes();
     Check.that(
         size <= KeyLock.RESERVED_VERSIONS, "a lock has a version for each write of its group");
+  }
+
+  /// Either all members are [optional][Operation.Transaction#isOptional], or none.
+  boolean isOptional() {
+    return members.getFirst().function.isOptional();
   }
 
   boolean needsValue(Key key) {

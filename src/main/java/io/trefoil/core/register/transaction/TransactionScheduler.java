@@ -66,9 +66,17 @@ public final class TransactionScheduler {
     open.put(transaction.number, transaction);
     turn.wakeAt(new RegisterAlarm.TransactionDue(transaction.number), operation.deadline().nanos());
     if (transaction.function.mayWrite()) {
-      startOrQueue(transaction, turn);
+      takeLocks(transaction, turn);
     } else {
-      new ConsistentRead(steps, transaction, later -> startOrQueue(transaction, later)).begin(turn);
+      new ConsistentRead(steps, transaction, later -> takeLocks(transaction, later)).begin(turn);
+    }
+  }
+
+  private void takeLocks(OpenTransaction transaction, RegisterTurn turn) {
+    if (transaction.function.isOptional()) {
+      new SizeCheck(steps, transaction).run(later -> startOrQueue(transaction, later), turn);
+    } else {
+      startOrQueue(transaction, turn);
     }
   }
 

@@ -14,6 +14,7 @@ import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.coordinator.Coordinator;
 import io.trefoil.core.register.coordinator.OpenOperation;
+import io.trefoil.core.register.coordinator.Withdrawal;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.proposer.SlowLane;
 import io.trefoil.core.register.protocol.RegisterMessage;
@@ -138,11 +139,21 @@ public final class TransactionSteps {
       RoundTrip.Topic topic,
       BiConsumer<Step, RegisterTurn> then,
       RegisterTurn turn) {
+    return send(operation, topic, Optional.empty(), then, turn);
+  }
+
+  Step send(
+      Operation operation,
+      RoundTrip.Topic topic,
+      Optional<Withdrawal> withdrawal,
+      BiConsumer<Step, RegisterTurn> then,
+      RegisterTurn turn) {
     var step = new Step();
     step.operation =
         coordinator.runPart(
             operation,
             topic,
+            withdrawal,
             (outcome, _) -> {
               Check.that(step.outcome == null, "a step has one outcome");
               step.outcome = outcome;
