@@ -197,6 +197,11 @@ public class NodeFacade {
     return status.survivesFailure();
   }
 
+  /// Whether this node has found that the network loses its packets to some live member.
+  public boolean isPathBlocked() {
+    return status.isPathBlocked();
+  }
+
   /// Whether too few voters of a key seem to be alive.
   public boolean lacksQuorum(Key key) {
     return status.lacksQuorum(key);

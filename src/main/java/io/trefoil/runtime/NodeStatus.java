@@ -29,6 +29,7 @@ public class NodeStatus {
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean survivesFailure;
+  private volatile boolean isPathBlocked;
   private volatile Predicate<Key> lacksQuorum = _ -> false;
   private volatile boolean draining;
   private volatile boolean warm = true;
@@ -172,6 +173,15 @@ public class NodeStatus {
 
   boolean survivesFailure() {
     return survivesFailure;
+  }
+
+  boolean isPathBlocked() {
+    return isPathBlocked;
+  }
+
+  /// Sets whether the network loses this node's packets to some live member.
+  public void setPathBlocked(boolean isBlocked) {
+    isPathBlocked = isBlocked;
   }
 
   boolean lacksQuorum(Key key) {

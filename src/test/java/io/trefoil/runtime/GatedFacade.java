@@ -24,6 +24,9 @@ public final class GatedFacade extends FakeFacade {
   /// Whether pipelines may form groups.
   public volatile boolean survivesFailure;
 
+  /// Whether the node has found a blocked path.
+  public volatile boolean isPathBlocked;
+
   /// A node without keys.
   public GatedFacade(Vertx vertx) {
     super(vertx, new NodeStatus());
@@ -46,6 +49,11 @@ public final class GatedFacade extends FakeFacade {
   @Override
   public boolean survivesFailure() {
     return survivesFailure;
+  }
+
+  @Override
+  public boolean isPathBlocked() {
+    return isPathBlocked;
   }
 
   @Override

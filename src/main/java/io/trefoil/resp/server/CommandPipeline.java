@@ -192,7 +192,7 @@ final class CommandPipeline {
         open.stream()
             .filter(entry -> entry.reply == null)
             .takeWhile(entry -> entry.isShared)
-            .limit(Math.min(Grouping.MAX_COMMANDS, session.keys().burst()))
+            .limit(mostCommands())
             .toList();
     int size = Grouping.sizeOf(waiting.stream().map(Entry::command).toList());
     return size == 0 ? Optional.empty() : Optional.of(waiting.subList(0, size));
@@ -209,7 +209,7 @@ final class CommandPipeline {
         if (entry.isShared || group.isEmpty()) {
           group.add(entry);
         }
-        if (!entry.isShared || group.size() == session.keys().burst()) {
+        if (!entry.isShared || group.size() >= mostCommands()) {
           break;
         }
       } else if (!isPerKey) {
@@ -217,6 +217,10 @@ final class CommandPipeline {
       }
     }
     return group;
+  }
+
+  private int mostCommands() {
+    return Math.min(grouping.mostCommands(), session.keys().burst());
   }
 
   private void run(Key key, List<Entry> group) {

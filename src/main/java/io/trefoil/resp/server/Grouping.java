@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 /// keeps their order, and takes a few round trips for all of them instead of a few for each. One
 /// instance serves all connections of a node. Thread-safe.
 final class Grouping {
-  /// The most commands of a group. Their keys may stay locked while one of them has no quorum.
-  static final int MAX_COMMANDS = 64;
+  /// The most commands of one operation. Their keys may stay locked while one of them has no
+  /// quorum. And on one key, so many short replies still fit into a datagram.
+  private static final int MAX_COMMANDS = 64;
 
   /// A transaction takes about as long as so many single operations. Locking so many keys takes as
   /// long as one single write.
@@ -21,10 +22,12 @@ final class Grouping {
   private static final int MAX_RUNNING = 4;
 
   private final BooleanSupplier survivesFailure;
+  private final BooleanSupplier isPathBlocked;
   private final AtomicInteger running = new AtomicInteger();
 
   /// @param survivesFailure whether every key would keep its quorum if one more node failed
-  Grouping(BooleanSupplier survivesFailure) {
+  Grouping(BooleanSupplier survivesFailure, BooleanSupplier isPathBlocked) {
+    this.isPathBlocked = isPathBlocked;
     this.survivesFailure = survivesFailure;
   }
 
@@ -36,6 +39,12 @@ final class Grouping {
   /// Whether groups may be formed now.
   boolean isAllowed() {
     return running.get() <= MAX_RUNNING && survivesFailure.getAsBoolean();
+  }
+
+  /// How many commands may share an operation, also on one key. While a path is known to be
+  /// blocked, each runs by itself, because together they may not fit into a datagram.
+  int mostCommands() {
+    return isPathBlocked.getAsBoolean() ? 1 : MAX_COMMANDS;
   }
 
   /// How many of the first commands should run as a group; 0 for none. A group with a write locks

@@ -90,7 +90,7 @@ public class RespPort {
     this.services = services;
     this.node = node;
     this.table = table;
-    this.grouping = new Grouping(node::survivesFailure);
+    this.grouping = new Grouping(node::survivesFailure, node::isPathBlocked);
     List.of(SizeReports.values()).forEach(SizeReports::counter);
     this.gauge = gauge;
     this.http = http;

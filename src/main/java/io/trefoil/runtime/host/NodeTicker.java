@@ -123,6 +123,7 @@ final class NodeTicker {
       report();
     }
     reports.tick(stability);
+    status.setPathBlocked(reports.isPathBlocked());
   }
 
   /// Updates readiness and metrics. While replicas are being compared, that looks at thousands of

@@ -156,6 +156,11 @@ public final class ClusterReports implements NodeListener {
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);
   }
 
+  /// Whether the network loses this node's packets to some live member.
+  public boolean isPathBlocked() {
+    return !exchange.blockedAt(node.id(), now()).isEmpty();
+  }
+
   /// Notes an admin command that was given at this node.
   public void adminCommand(AdminCommand command, CommandResult result) {
     own.adminCommand(command, result);

@@ -247,7 +247,7 @@ class BadInputTest extends TestPort {
                 vertx.createEventLoopContext(),
                 session,
                 new PortCommands(),
-                new Grouping(() -> false)));
+                new Grouping(() -> false, () -> false)));
     return channel;
   }
 
