@@ -20,10 +20,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -279,7 +277,8 @@ final class CommandPipeline {
   }
 
   /// Any of the keys may be the cause, so each command runs by itself. If the outcome is unknown,
-  /// only reads do, and only those that cannot see a later write of the group.
+  /// only the reads behind the last write do. An earlier read could see a later write of the group,
+  /// or on another key what some client has done because of that write.
   private void groupFailed(List<Entry> group, Throwable failure) {
     groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
     if (ErrorReplies.didNothing(failure)) {
@@ -287,15 +286,9 @@ final class CommandPipeline {
       return;
     }
     Reply error = ErrorReplies.of(failure);
-    Set<Key> written = new HashSet<>();
-    for (Entry entry : group.reversed()) {
-      if (entry.command().spec().writes()) {
-        written.add(entry.command().key());
-      }
-      if (written.contains(entry.command().key())) {
-        end(entry, error);
-      }
-    }
+    group.reversed().stream()
+        .dropWhile(entry -> !entry.command().spec().writes())
+        .forEach(entry -> end(entry, error));
   }
 
   private void fail(Entry entry, Throwable failure) {

@@ -6,21 +6,27 @@ import io.trefoil.WaitLimit;
 import io.trefoil.redis.compare.WireConnection;
 import io.trefoil.redis.compare.WireReply;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
-/// Checks that the writes of a pipeline take effect in their order, although they have different
+/// Checks that the commands of a pipeline take effect in their order, although they have different
 /// keys.
 ///
 /// One connection creates the keys 0, 1, 2 and so on. Another node reads some of the newest, from
 /// the highest down. If it finds one and then misses a lower one, one of these two writes must have
 /// failed.
-final class ProgramOrderChecker implements AutoCloseable {
+///
+/// The reader also writes the highest number that it has found to one more key, and each pipeline
+/// begins by reading that copy. It must never see a number that it writes itself, whatever the
+/// outcome of its writes.
+public final class ProgramOrderChecker implements AutoCloseable {
   private static final int DEPTH = 100;
 
   private record Gap(int found, int missed) {}
@@ -29,7 +35,9 @@ final class ProgramOrderChecker implements AutoCloseable {
     void take(WireConnection connection) throws IOException;
   }
 
-  private final RespCluster cluster;
+  private final String prefix;
+  private final Set<String> readsFromFuture = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger unknownPipelines = new AtomicInteger();
   private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<Gap> gaps = ConcurrentHashMap.newKeySet();
   private final AtomicInteger next = new AtomicInteger();
@@ -37,16 +45,23 @@ final class ProgramOrderChecker implements AutoCloseable {
   private final List<Thread> threads;
   private volatile boolean isClosed;
 
-  ProgramOrderChecker(RespCluster cluster, int writingNode, int readingNode) {
-    this.cluster = cluster;
+  /// Only the reader uses it.
+  private int copied;
+
+  /// Starts the two clients, which connect to different nodes.
+  ///
+  /// @param prefix of all its keys
+  public ProgramOrderChecker(
+      String prefix, Callable<WireConnection> writer, Callable<WireConnection> reader) {
+    this.prefix = prefix;
     this.threads =
         List.of(
-            Thread.ofPlatform().daemon().start(() -> repeat(writingNode, this::write)),
-            Thread.ofPlatform().daemon().start(() -> repeat(readingNode, this::read)));
+            Thread.ofPlatform().daemon().start(() -> repeat(writer, this::write)),
+            Thread.ofPlatform().daemon().start(() -> repeat(reader, this::read)));
   }
 
   /// Waits for some hundred more writes and reads.
-  void awaitProgress() {
+  public void awaitProgress() {
     int writes = acknowledged.size() + 5 * DEPTH;
     int reads = found.get() + DEPTH;
     Awaitility.await()
@@ -54,11 +69,18 @@ final class ProgramOrderChecker implements AutoCloseable {
         .until(() -> acknowledged.size() > writes && found.get() > reads);
   }
 
-  void assertOrder() throws InterruptedException {
+  /// How many pipelines have got `UNKNOWN`.
+  public int unknownPipelines() {
+    return unknownPipelines.get();
+  }
+
+  /// Stops the clients, and checks what they have seen.
+  public void assertOrder() throws InterruptedException {
     close();
     for (Thread thread : threads) {
       thread.join();
     }
+    assertEquals(Set.of(), readsFromFuture);
     assertEquals(
         List.of(),
         gaps.stream()
@@ -67,7 +89,7 @@ final class ProgramOrderChecker implements AutoCloseable {
             .toList());
   }
 
-  private void repeat(int node, Step step) {
+  private void repeat(Callable<WireConnection> connect, Step step) {
     // A connection to a killed node fails, and is opened again.
     Awaitility.await()
         .forever()
@@ -77,8 +99,7 @@ final class ProgramOrderChecker implements AutoCloseable {
         .until(
             () -> {
               if (!isClosed) {
-                try (var connection =
-                    new WireConnection(cluster.nodes().respPort(node), 2, RespCluster.OPERATOR)) {
+                try (var connection = connect.call()) {
                   while (!isClosed) {
                     step.take(connection);
                   }
@@ -89,16 +110,27 @@ final class ProgramOrderChecker implements AutoCloseable {
   }
 
   private void write(WireConnection connection) throws IOException {
-    int count = ThreadLocalRandom.current().nextInt(1, DEPTH);
+    // A short pipeline spends more of its time in the commit, where a failure hides the outcome.
+    var random = ThreadLocalRandom.current();
+    int count = random.nextInt(1, random.nextInt(20) == 0 ? DEPTH : 8);
     int first = next.getAndAdd(count);
-    List<WireReply> replies =
-        connection.run(
-            IntStream.range(first, first + count)
-                .mapToObj(i -> List.of(i % 3 == 0 ? "SADD" : "SET", "order/" + i, "v"))
-                .toList());
+    List<List<String>> commands = new ArrayList<>(List.of(List.of("GET", prefix + "copy")));
+    IntStream.range(first, first + count)
+        .forEach(i -> commands.add(List.of(i % 3 == 0 ? "SADD" : "SET", prefix + i, "v")));
+    List<WireReply> replies = connection.run(commands);
+    String copy = replies.getFirst().text();
+    if (copy.matches("\\d+") && Integer.parseInt(copy) >= first) {
+      readsFromFuture.add("read " + copy + " before writing " + first);
+    }
     IntStream.range(0, count)
-        .filter(i -> replies.get(i).type() != '-')
+        .filter(i -> replies.get(i + 1).type() != '-')
         .forEach(i -> acknowledged.add(first + i));
+    if (replies.stream().anyMatch(each -> each.text().startsWith("UNKNOWN"))) {
+      unknownPipelines.incrementAndGet();
+    }
+    if (replies.stream().anyMatch(each -> each.type() == '-')) {
+      throw new IOException("After a failure, only a new connection forms groups at once.");
+    }
   }
 
   private void read(WireConnection connection) throws IOException {
@@ -107,11 +139,15 @@ final class ProgramOrderChecker implements AutoCloseable {
     List<WireReply> replies =
         connection.run(
             IntStream.range(0, count)
-                .mapToObj(i -> List.of("EXISTS", "order/" + (highest - i)))
+                .mapToObj(i -> List.of("EXISTS", prefix + (highest - i)))
                 .toList());
     for (int i = 0; i + 1 < count; i++) {
       if (replies.get(i).text().equals("1")) {
         found.incrementAndGet();
+        if (highest - i > copied) {
+          copied = highest - i;
+          connection.run(List.of(List.of("SET", prefix + "copy", "" + copied)));
+        }
         if (replies.get(i + 1).text().equals("0")) {
           gaps.add(new Gap(highest - i, highest - i - 1));
         }

@@ -6,6 +6,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.ClusterObserver;
+import io.trefoil.redis.compare.WireConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +60,7 @@ class RedisFailoverIT {
 
   @Test
   void aPipelineKeepsItsOrderAcrossKeys() throws IOException, InterruptedException {
-    try (var checker = new ProgramOrderChecker(cluster, 1, 2)) {
+    try (var checker = new ProgramOrderChecker("order/", () -> connect(1), () -> connect(2))) {
       checker.awaitProgress();
       cluster.nodes().signal(3, "STOP");
       checker.awaitProgress();
@@ -90,6 +91,10 @@ class RedisFailoverIT {
       retrying().until(() -> jedis.get("after"), "from Lettuce"::equals);
       restart(master);
     }
+  }
+
+  private static WireConnection connect(int node) throws IOException {
+    return new WireConnection(cluster.nodes().respPort(node), 2, OPERATOR);
   }
 
   private static RedisSentinelClient jedis() {

@@ -18,11 +18,16 @@ public final class WireConnection implements Responder, AutoCloseable {
 
   /// Connects to a port on loopback.
   public WireConnection(int port, int protocol, String password) throws IOException {
-    socket = new Socket("127.0.0.1", port);
-    socket.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
-    in = new BufferedInputStream(socket.getInputStream());
+    this(new Socket("127.0.0.1", port));
     var hello = run(List.of(List.of("HELLO", "" + protocol, "AUTH", "default", password)));
     assertEquals(protocol == 3 ? '%' : '*', hello.getFirst().type(), hello::toString);
+  }
+
+  /// Uses a socket in RESP2, without a token.
+  public WireConnection(Socket socket) throws IOException {
+    this.socket = socket;
+    socket.setSoTimeout((int) WaitLimit.MAX_WAIT.toMillis());
+    in = new BufferedInputStream(socket.getInputStream());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.trefoil.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.operation.Operation;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
 import java.util.List;
@@ -50,11 +51,35 @@ class GroupingTest extends TestPort {
     assertEquals("ProgramTransaction a, " + ONE_BY_ONE, operations());
   }
 
+  /// Another client may have copied `d` to `y` by the time that `GET y` would run again.
   @Test
-  void afterAnUnknownOutcomeOnlyReadsRunAgain() throws IOException {
+  void afterAnUnknownOutcomeOnlyTheReadsBehindTheLastWriteRunAgain() throws IOException {
     node.next(UNKNOWN);
-    start().expect("GET a; GET z; " + FOUR, "-UNKNOWN *; nil" + "; -UNKNOWN *".repeat(4));
+    start().expect("GET a; GET y; " + FOUR + "; GET z", "-UNKNOWN *; ".repeat(6) + "nil");
     assertEquals("ProgramTransaction a, Get z", operations());
+  }
+
+  @Test
+  void whileAPathIsBlockedEachCommandRunsByItself() throws IOException {
+    node.isPathBlocked = true;
+    start().expect(FOUR + "; INCR d", ":1; :1; :1; :1; :2");
+    assertEquals(ONE_BY_ONE + ", Call d", operations());
+  }
+
+  @Test
+  void theShortRepliesOfOneOperationFitIntoADatagram() throws IOException {
+    start().expect("INCR a;".repeat(64) + "INCR a", "*; :65");
+    assertEquals("Call a, Call a", operations());
+  }
+
+  @Test
+  void onlyTheTransactionOfAGroupIsOptional() throws IOException {
+    start().expect(FOUR + "; DEL a b; MULTI; INCR c; INCR d; EXEC", ":1; :1; :1; :1; :2; +OK; *");
+    assertEquals(
+        List.of(true, false, false),
+        node.requests().stream()
+            .map(each -> ((Operation.Transaction) each.operation()).isOptional())
+            .toList());
   }
 
   @Test
