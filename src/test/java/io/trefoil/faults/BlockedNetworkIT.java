@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -125,13 +126,15 @@ class BlockedNetworkIT {
             .map(prefix -> new ProgramOrderChecker(prefix, () -> redis(1), () -> redis(2)))
             .toList();
     try {
-      for (int cut = 0; cut < 15; cut++) {
-        checkers.getFirst().awaitProgress();
+      for (int cut = 0; cut < 12; cut++) {
+        observer.awaitStable(ALL);
+        checkers.getFirst().awaitWrites(50);
+        checkers.forEach(ProgramOrderChecker::assertNoReadFromFuture);
         cluster.network().split(List.of(1), List.of(2, 3));
         awaitTimeoutAt(1);
         cluster.network().heal();
       }
-      checkers.forEach(ProgramOrderChecker::awaitProgress);
+      checkers.forEach(each -> each.awaitWrites(50));
       for (ProgramOrderChecker each : checkers) {
         each.assertOrder();
       }
@@ -141,10 +144,13 @@ class BlockedNetworkIT {
     }
   }
 
-  /// Waits until a read at a node that is cut off has failed, or its connection was closed.
+  /// Waits until a read at a node that is cut off has failed, or its connection was closed. With
+  /// 100 keys, the read has one and a half timeouts.
   private static void awaitTimeoutAt(int node) {
+    var keys = IntStream.range(0, 100).mapToObj(i -> "probe/" + i);
+    List<String> read = Stream.concat(Stream.of("EXISTS"), keys).toList();
     try (var client = redis(node)) {
-      assertEquals('-', client.run(List.of(List.of("GET", "probe"))).getFirst().type());
+      assertEquals('-', client.run(List.of(read)).getFirst().type());
     } catch (IOException _) {
       // The node has noticed that it is cut off.
     }

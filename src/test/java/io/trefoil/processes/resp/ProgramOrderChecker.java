@@ -6,6 +6,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.redis.compare.WireConnection;
 import io.trefoil.redis.compare.WireReply;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,7 @@ import org.awaitility.Awaitility;
 /// outcome of its writes.
 public final class ProgramOrderChecker implements AutoCloseable {
   private static final int DEPTH = 100;
+  private static final int STEPS_PER_CONNECTION = 5;
 
   private record Gap(int found, int missed) {}
 
@@ -61,7 +63,7 @@ public final class ProgramOrderChecker implements AutoCloseable {
   }
 
   /// Waits for some hundred more writes and reads.
-  public void awaitProgress() {
+  void awaitProgress() {
     int writes = acknowledged.size() + 5 * DEPTH;
     int reads = found.get() + DEPTH;
     Awaitility.await()
@@ -69,9 +71,20 @@ public final class ProgramOrderChecker implements AutoCloseable {
         .until(() -> acknowledged.size() > writes && found.get() > reads);
   }
 
+  /// Waits for so many more successful writes.
+  public void awaitWrites(int count) {
+    int writes = acknowledged.size() + count;
+    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> acknowledged.size() >= writes);
+  }
+
   /// How many pipelines have got `UNKNOWN`.
   public int unknownPipelines() {
     return unknownPipelines.get();
+  }
+
+  /// Checks that no read so far has seen what its own pipeline caused afterwards.
+  public void assertNoReadFromFuture() {
+    assertEquals(Set.of(), readsFromFuture);
   }
 
   /// Stops the clients, and checks what they have seen.
@@ -80,7 +93,7 @@ public final class ProgramOrderChecker implements AutoCloseable {
     for (Thread thread : threads) {
       thread.join();
     }
-    assertEquals(Set.of(), readsFromFuture);
+    assertNoReadFromFuture();
     assertEquals(
         List.of(),
         gaps.stream()
@@ -93,6 +106,7 @@ public final class ProgramOrderChecker implements AutoCloseable {
     // A connection to a killed node fails, and is opened again.
     Awaitility.await()
         .forever()
+        .pollInterval(Duration.ofMillis(5))
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .ignoreExceptions()
@@ -100,19 +114,18 @@ public final class ProgramOrderChecker implements AutoCloseable {
             () -> {
               if (!isClosed) {
                 try (var connection = connect.call()) {
-                  while (!isClosed) {
+                  // After a group has failed, only a new connection forms groups at once.
+                  for (int i = 0; i < STEPS_PER_CONNECTION && !isClosed; i++) {
                     step.take(connection);
                   }
                 }
               }
-              return true;
+              return isClosed;
             });
   }
 
   private void write(WireConnection connection) throws IOException {
-    // A short pipeline spends more of its time in the commit, where a failure hides the outcome.
-    var random = ThreadLocalRandom.current();
-    int count = random.nextInt(1, random.nextInt(20) == 0 ? DEPTH : 8);
+    int count = depth();
     int first = next.getAndAdd(count);
     List<List<String>> commands = new ArrayList<>(List.of(List.of("GET", prefix + "copy")));
     IntStream.range(first, first + count)
@@ -128,13 +141,17 @@ public final class ProgramOrderChecker implements AutoCloseable {
     if (replies.stream().anyMatch(each -> each.text().startsWith("UNKNOWN"))) {
       unknownPipelines.incrementAndGet();
     }
-    if (replies.stream().anyMatch(each -> each.type() == '-')) {
-      throw new IOException("After a failure, only a new connection forms groups at once.");
-    }
+  }
+
+  /// Most pipelines are just long enough for a group. Such a group spends much of its time in the
+  /// commit, where a failure hides the outcome.
+  private static int depth() {
+    var random = ThreadLocalRandom.current();
+    return random.nextInt(40) == 0 ? random.nextInt(1, DEPTH) : random.nextInt(4, 8);
   }
 
   private void read(WireConnection connection) throws IOException {
-    int highest = next.get() - ThreadLocalRandom.current().nextInt(DEPTH);
+    int highest = next.get() - ThreadLocalRandom.current().nextInt(depth());
     int count = ThreadLocalRandom.current().nextInt(2, 9);
     List<WireReply> replies =
         connection.run(
