@@ -2,6 +2,7 @@ package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
@@ -27,6 +28,11 @@ public final class GatedFacade extends FakeFacade {
   /// Whether the node has found a blocked path.
   public volatile boolean isPathBlocked;
 
+  /// Whether a transaction that writes is applied, and ends as unknown after the next put.
+  public volatile boolean hidesOutcomes;
+
+  private volatile CompletableFuture<Void> nextPut = new CompletableFuture<>();
+
   /// A node without keys.
   public GatedFacade(Vertx vertx) {
     super(vertx, new NodeStatus());
@@ -40,6 +46,16 @@ public final class GatedFacade extends FakeFacade {
       slowSource = source;
       reached.complete(null);
       ready = Uni.createFrom().completionStage(gate);
+    }
+    if (request.operation() instanceof Operation.Put) {
+      nextPut.complete(null);
+    }
+    if (hidesOutcomes && request.operation() instanceof Operation.Transaction t && t.mayWrite()) {
+      nextPut = new CompletableFuture<>();
+      return super.execute(request, source)
+          .replaceWith(Uni.createFrom().completionStage(nextPut))
+          .emitOn(task -> loop.runOnContext(_ -> task.run()))
+          .replaceWith(new Outcome.Unknown(new Outcome.Reason.TimedOut()));
     }
     return ready
         .emitOn(task -> loop.runOnContext(_ -> task.run()))

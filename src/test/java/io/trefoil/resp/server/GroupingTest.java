@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.operation.Operation;
+import io.trefoil.processes.resp.ProgramOrderChecker;
+import io.trefoil.redis.compare.WireConnection;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,6 +61,18 @@ class GroupingTest extends TestPort {
     node.next(UNKNOWN);
     start().expect("GET a; GET y; " + FOUR + "; GET z", "-UNKNOWN *; ".repeat(6) + "nil");
     assertEquals("ProgramTransaction a, Get z", operations());
+  }
+
+  @Test
+  void pipelinesKeepTheirOrderAcrossKeysWithUnknownOutcomes() throws Exception {
+    start();
+    node.hidesOutcomes = true;
+    Callable<WireConnection> connect =
+        () -> new WireConnection(new Socket("127.0.0.1", port.port().orElseThrow()));
+    try (var checker = new ProgramOrderChecker("order/", connect, connect)) {
+      await(() -> checker.unknownPipelines() >= 4);
+      checker.assertNoReadFromFuture();
+    }
   }
 
   @Test
