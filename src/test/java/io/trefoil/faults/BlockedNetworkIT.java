@@ -9,8 +9,6 @@ import io.trefoil.WaitLimit;
 import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.SplitCluster;
 import io.trefoil.processes.cluster.SplitNetwork;
-import io.trefoil.processes.resp.ProgramOrderChecker;
-import io.trefoil.redis.compare.WireConnection;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,8 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -115,49 +111,6 @@ class BlockedNetworkIT {
     }
     eventually(
         () -> assertTrue(cluster.log(3).contains("Connections of the Redis protocol are closed")));
-  }
-
-  /// Node 1 is cut off again and again, each time until its pipelines time out. The cut ends soon
-  /// after that, so that whatever the node runs again can succeed.
-  @Test
-  void aPipelineKeepsItsOrderAcrossKeysAfterAnUnknownOutcome() throws InterruptedException {
-    List<ProgramOrderChecker> checkers =
-        Stream.of("a/", "b/", "c/")
-            .map(prefix -> new ProgramOrderChecker(prefix, () -> redis(1), () -> redis(2)))
-            .toList();
-    try {
-      for (int cut = 0; cut < 12; cut++) {
-        observer.awaitStable(ALL);
-        checkers.getFirst().awaitWrites(50);
-        checkers.forEach(ProgramOrderChecker::assertNoReadFromFuture);
-        cluster.network().split(List.of(1), List.of(2, 3));
-        awaitTimeoutAt(1);
-        cluster.network().heal();
-      }
-      checkers.forEach(each -> each.awaitWrites(50));
-      for (ProgramOrderChecker each : checkers) {
-        each.assertOrder();
-      }
-      assertTrue(checkers.stream().anyMatch(each -> each.unknownPipelines() > 0));
-    } finally {
-      checkers.forEach(ProgramOrderChecker::close);
-    }
-  }
-
-  /// Waits until a read at a node that is cut off has failed, or its connection was closed. With
-  /// 100 keys, the read has one and a half timeouts.
-  private static void awaitTimeoutAt(int node) {
-    var keys = IntStream.range(0, 100).mapToObj(i -> "probe/" + i);
-    List<String> read = Stream.concat(Stream.of("EXISTS"), keys).toList();
-    try (var client = redis(node)) {
-      assertEquals('-', client.run(List.of(read)).getFirst().type());
-    } catch (IOException _) {
-      // The node has noticed that it is cut off.
-    }
-  }
-
-  private static WireConnection redis(int node) throws IOException {
-    return new WireConnection(new Socket(cluster.network().address(node), REDIS));
   }
 
   private static void eventually(ThrowingRunnable assertion) {

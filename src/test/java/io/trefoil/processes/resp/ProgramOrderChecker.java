@@ -147,7 +147,7 @@ public final class ProgramOrderChecker implements AutoCloseable {
   /// commit, where a failure hides the outcome.
   private static int depth() {
     var random = ThreadLocalRandom.current();
-    return random.nextInt(40) == 0 ? random.nextInt(1, DEPTH) : random.nextInt(4, 8);
+    return random.nextInt(4) == 0 ? random.nextInt(1, DEPTH) : random.nextInt(4, 8);
   }
 
   private void read(WireConnection connection) throws IOException {
