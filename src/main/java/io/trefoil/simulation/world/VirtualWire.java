@@ -77,9 +77,13 @@ public final class VirtualWire {
     if (edit.dropped.stream().anyMatch(field -> NEWER_FIELDS.get(field) > said.version())) {
       violated.accept(ALLOWED, edit.dropped + " in " + said);
     }
-    if (read instanceof DecodedPacket.Packet(_, _, List<Envelope> envelopes, int skipped)
-        && (!edit.dropped.isEmpty() || envelopes.equals(List.of(said)) && skipped == 1)) {
-      return envelopes.stream().findFirst();
+    if (read instanceof DecodedPacket.Packet(_, _, List<Envelope> envelopes, int skipped)) {
+      if (!edit.dropped.isEmpty()) {
+        return envelopes.stream().findFirst();
+      }
+      if (envelopes.equals(List.of(said)) && skipped == 1) {
+        return Optional.of(said);
+      }
     }
     violated.accept(UNDERSTOOD, said.toString());
     return Optional.empty();

@@ -71,12 +71,6 @@ public final class ProgramOrderChecker implements AutoCloseable {
         .until(() -> acknowledged.size() > writes && found.get() > reads);
   }
 
-  /// Waits for so many more successful writes.
-  public void awaitWrites(int count) {
-    int writes = acknowledged.size() + count;
-    Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> acknowledged.size() >= writes);
-  }
-
   /// How many pipelines have got `UNKNOWN`.
   public int unknownPipelines() {
     return unknownPipelines.get();

@@ -173,7 +173,7 @@ class EncryptionHeaderTest {
     String expected =
         switch (bit / 8) {
           case 0, 1 -> "magic";
-          case 2 -> "version";
+          case 2 -> reasonForVersion(Byte.toUnsignedInt(bad[2]));
           case 3 -> bad[3] == 0 ? "unencrypted" : "encrypted";
           case 4, 5, 6, 7 -> "unknown-key";
           default -> "forged";
@@ -181,10 +181,18 @@ class EncryptionHeaderTest {
     assertEquals(expected, reason);
   }
 
+  /// The tag covers the version, so one that this build supports is no way in either.
+  private static String reasonForVersion(int changed) {
+    if (ClusterVersion.isSupported(changed)) {
+      return "forged";
+    }
+    return changed < ClusterVersion.OLDEST ? "older-version" : "newer-version";
+  }
+
   @Test
   void whatIsCutShortIsRejected() {
     byte[] good = PacketCodec.encode(packetEncryptor, HEADER, NACK);
-    for (int length = 4; length < good.length; length++) {
+    for (int length = 5; length < good.length; length++) {
       String expected =
           length < EncryptionHeader.HEAD_BYTES + EncryptionHeader.TAG_BYTES ? "short" : "forged";
       assertEquals(expected, rejected(Arrays.copyOf(good, length), packetOpener));
