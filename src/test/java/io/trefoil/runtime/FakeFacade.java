@@ -60,6 +60,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -91,6 +92,7 @@ public class FakeFacade extends NodeFacade {
   private Optional<PreviewView> preview = Optional.empty();
   private boolean draining;
   private boolean hanging;
+  private CompletableFuture<KeyView> unanswered = new CompletableFuture<>();
   private KeysView keys = KeysView.failed(0, Outcome.Reason.NotReady.NO_MAP);
   private Optional<ClusterView> cluster = Optional.empty();
   private Optional<ReplyFailure> failure = Optional.empty();
@@ -117,6 +119,7 @@ public class FakeFacade extends NodeFacade {
     preview = Optional.empty();
     draining = false;
     hanging = false;
+    timeOut();
     readiness = new Readiness(true, "The node is ready.", Map.of("epoch", 7L));
   }
 
@@ -144,6 +147,12 @@ public class FakeFacade extends NodeFacade {
   /// among its [#commands].
   public synchronized void hang() {
     hanging = true;
+  }
+
+  /// Ends the questions about keys that hang now, as a real node does after their timeout.
+  public synchronized void timeOut() {
+    unanswered.completeExceptionally(new ReplyException(ReplyFailure.TIMEOUT));
+    unanswered = new CompletableFuture<>();
   }
 
   /// Sets the keys of every partition.
@@ -240,7 +249,7 @@ public class FakeFacade extends NodeFacade {
   public synchronized Uni<KeyView> explain(Key key) {
     if (hanging) {
       commands.add("explain " + key.text());
-      return Uni.createFrom().nothing();
+      return Uni.createFrom().completionStage(unanswered);
     }
     return unlessItFails(explained)
         .map(v -> new KeyView(key, v.ringPosition(), v.partition(), v.epoch(), v.replicas()));

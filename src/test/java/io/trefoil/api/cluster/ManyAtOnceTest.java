@@ -61,6 +61,7 @@ class ManyAtOnceTest extends ApiTest {
     assertEquals("overloaded", send(method, path, body).receive().problem());
 
     close();
+    node.timeOut(); // A question about a key counts until the node has ended it.
     await()
         .atMost(WaitLimit.MAX_WAIT)
         .until(
