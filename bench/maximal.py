@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Sends the largest requests of every kind to three nodes with little memory. No node may end.
+"""Sends the largest requests of every kind to three nodes. No node may end.
 
 For two thirds of the run, the kinds take turns, and all clients send the same kind to the same node. A turn begins with
 small reads, after which the node admits as many operations as it ever does. At the end of a turn, the requests time out,
@@ -21,7 +21,7 @@ from pathlib import Path
 from clusters import Trefoil
 
 MIB = 1 << 20
-LARGE, SMALL, COLLECTIONS = 48, 20_000, 4  # numbers of keys
+LARGE, SMALL, COLLECTIONS = 64, 20_000, 4  # numbers of keys
 MEMBERS = 40_000  # of a collection, which then has nearly 1 MiB
 VALUE = "v" * (MIB - 1000)
 LONG_KEYS = [f"long/{n:0500}" for n in range(2_000)]
@@ -77,7 +77,7 @@ COMMANDS = {
     "long script": lambda: [["EVAL", f"local a = '{secrets.token_hex(8)}' " + "a = {1, 2, 3} " * 4000 + "return 1", 0]],
     "script that allocates": lambda: [["EVAL", "local t = {} for i = 1, 15 do t[i] = string.rep('x', 900000 + i) end return t", 0]],
     "MGET of large values": lambda: [["MGET", *some_large(7)]],
-    "MGET that is too large": lambda: [["MGET", *some_large(LARGE)]],
+    "MGET that is too large": lambda: [["MGET", *(f"large/{n}" for n in range(LARGE))]],
     "MGET that fails in parts": lambda: [["MGET", *some_large(LARGE), *some_small(1000)]],
     "MGET of 5,000 keys": lambda: [["MGET", *some_small(5000)]],
     "DEL of 2,000 keys": lambda: [["DEL", *some_small(2000)]],
@@ -161,7 +161,7 @@ def main():
     parser.add_argument("--seconds", type=int, default=600, help="the length of the run")
     parser.add_argument("--clients", type=int, default=64, help="each sends one request after the other")
     parser.add_argument("--only", default="", help="a regular expression for the kinds of requests, such as MGET")
-    parser.add_argument("--memory", default="384M", help="of each node")
+    parser.add_argument("--memory", default="512M", help="of each node")
     parser.add_argument("--port", type=int, default=18900, help="the first of 30 ports")
     options = parser.parse_args()
     outcomes, done = defaultdict(Counter), threading.Event()
@@ -186,7 +186,7 @@ def main():
             except (OSError, http.client.HTTPException):
                 outcome = "closed"
             outcomes[kind][outcome] += 1
-            time.sleep(0 if outcome in ("200", "204", "OK") else 0.1)
+            time.sleep(0.1 if outcome == "closed" else 0)
 
     build = [options.build.resolve(), f"-Dtrefoil.memory={options.memory}"]
     with Trefoil("Trefoil", options.port, build, resp=True) as cluster:
