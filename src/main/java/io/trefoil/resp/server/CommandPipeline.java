@@ -196,7 +196,9 @@ final class CommandPipeline {
     return size == 0 ? Optional.empty() : Optional.of(waiting.subList(0, size));
   }
 
-  /// The commands for the next operation on a key.
+  /// The commands for the next operation on a key: either reads or writes. A write stores its
+  /// replies with the value, so those of reads could make it too large for a network that blocks
+  /// TCP.
   private List<Entry> sharing(Key key) {
     List<Entry> group = new ArrayList<>(1);
     for (Entry entry : open) {
@@ -204,10 +206,14 @@ final class CommandPipeline {
         continue;
       }
       if (entry.work instanceof CommandWork.OnKey(var command) && command.key().equals(key)) {
-        if (entry.isShared || group.isEmpty()) {
+        boolean fits =
+            group.isEmpty()
+                || entry.isShared
+                    && command.spec().writes() == group.getFirst().command().spec().writes();
+        if (fits) {
           group.add(entry);
         }
-        if (!entry.isShared || group.size() >= mostCommands()) {
+        if (!fits || !entry.isShared || group.size() >= mostCommands()) {
           break;
         }
       } else if (!isPerKey) {

@@ -88,6 +88,14 @@ class GroupingTest extends TestPort {
     assertEquals("Call a, Call a", operations());
   }
 
+  /// A write stores its replies, so those of the reads would make it too large for a datagram.
+  @Test
+  void readsAreNotCombinedWithAWriteOfTheirKey() throws IOException {
+    node.survivesFailure = false;
+    start().expect("SET a x; GET a; GET a", "+OK; x; x");
+    assertEquals("Put a, Call a", operations());
+  }
+
   @Test
   void onlyTheTransactionOfAGroupIsOptional() throws IOException {
     start().expect(FOUR + "; DEL a b; MULTI; INCR c; INCR d; EXEC", ":1; :1; :1; :1; :2; +OK; *");
