@@ -68,9 +68,9 @@ public final class HeldLock implements AutoCloseable {
 
   /**
    * Returns a future that completes with an explanation when the lock is lost. That happens if its
-   * key was changed or deleted, if the client was closed, or if no renewal has succeeded for three
-   * quarters of the time to live. The last quarter is a safety margin before others can take the
-   * lock. {@link #close} does not complete the future.
+   * key was changed or deleted, if the client was closed or has moved to another cluster, or if no
+   * renewal has succeeded for three quarters of the time to live. The last quarter is a safety
+   * margin before others can take the lock. {@link #close} does not complete the future.
    */
   public CompletableFuture<String> lost() {
     return lost.copy();
@@ -142,7 +142,7 @@ public final class HeldLock implements AutoCloseable {
   private void awaitRenewal() throws InterruptedException {
     Thread renewal = Transport.newThread(this::renew);
     renewal.start();
-    while (renewal.isAlive() && (isHeld() || !claim.wasSuspended())) {
+    while (renewal.isAlive() && (isHeld() || !claim.wasSuspended() && !claim.isInFormerCluster())) {
       renewal.join(STEP_MILLIS);
     }
   }
@@ -178,6 +178,9 @@ public final class HeldLock implements AutoCloseable {
   }
 
   private String lateness() {
+    if (claim.isInFormerCluster()) {
+      return "another cluster has replaced the one in which it was taken";
+    }
     String suspended = ", because this machine was suspended or its clock was set forward";
     return "it was not renewed in time" + (claim.wasSuspended() ? suspended : lastFailure);
   }

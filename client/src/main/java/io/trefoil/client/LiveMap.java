@@ -44,6 +44,9 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
   private volatile boolean isListed;
   private volatile boolean isInOutage;
 
+  /** The client's moves to another cluster before the last listing. */
+  private volatile int moves;
+
   private LiveMap(Trefoil store, String prefix, Class<T> type, TypedListener<T> listener) {
     this.store = store;
     this.prefix = prefix;
@@ -74,7 +77,11 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
    * and after its watch has ended.
    */
   public boolean isCurrent() {
-    return isListed && !isInOutage && !watch.isClosed() && !watch.ended.isDone();
+    return moves == store.transport().moves()
+        && isListed
+        && !isInOutage
+        && !watch.isClosed()
+        && !watch.ended.isDone();
   }
 
   @Override
@@ -118,6 +125,12 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
     @Override
     public void onBegin() {
       isListed = false;
+      int now = store.transport().moves();
+      if (moves != now) {
+        // In another cluster, the same version may have another value.
+        versions.replaceAll((key, version) -> "");
+        moves = now;
+      }
       Set<String> gone = new HashSet<>(versions.keySet());
       store
           .list(prefix, ListOptions.defaults().values())

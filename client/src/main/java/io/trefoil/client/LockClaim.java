@@ -22,6 +22,9 @@ final class LockClaim {
   private volatile @Nullable String version;
   private volatile boolean mayBeWritten;
 
+  /** The client's moves to another cluster before the lock was taken. */
+  private volatile int moves;
+
   /** Started just before the last successful write was sent; null until there is one. */
   private volatile @Nullable Stopwatch renewed;
 
@@ -35,7 +38,15 @@ final class LockClaim {
    * nodes' clocks may run a tenth too fast, and this machine's a tenth too slow.
    */
   Duration left() {
+    if (isInFormerCluster()) {
+      return lock.ttl.negated();
+    }
     return lock.ttl.dividedBy(4).multipliedBy(3).minus(requireNonNull(renewed).elapsed());
+  }
+
+  /** Whether the client has left the cluster in which it took the lock. */
+  boolean isInFormerCluster() {
+    return moves != lock.store.transport().moves();
   }
 
   /**
@@ -51,6 +62,7 @@ final class LockClaim {
    * a refused write would cost the cluster as much as a successful one.
    */
   Optional<Written> take(Trefoil store) {
+    moves = store.transport().moves();
     Optional<Entry> found = store.get(lock.key);
     return found.isEmpty()
         ? write(store, WriteOptions.defaults().ifAbsent())
@@ -87,7 +99,10 @@ final class LockClaim {
 
   /** Reads the key's version; empty if the lock is not this holder's. */
   Optional<String> readVersion(Trefoil store) {
-    return store.get(lock.key).filter(this::isMine).map(Entry::version);
+    return store
+        .get(lock.key)
+        .filter(entry -> isMine(entry) && !isInFormerCluster())
+        .map(Entry::version);
   }
 
   private Optional<Written> write(Trefoil store, WriteOptions condition) {

@@ -12,7 +12,8 @@ import java.util.List;
  * @param name the last part of the type {@code urn:trefoil:problem:NAME} (see "Errors" in
  *     docs/reference/http.md). The client itself uses {@code unreachable}, {@code no-answer},
  *     {@code not-understood}, {@code not-ready}, {@code timeout}, {@code contended}, {@code
- *     lock-lost}, {@code interrupted}, {@code closed} and {@code client-error}
+ *     lock-lost}, {@code wrong-cluster}, {@code interrupted}, {@code closed} and {@code
+ *     client-error}
  * @param status the HTTP status; 0 if there was no answer
  * @param outcome whether the operation was done
  * @param detail a message for people

@@ -1,6 +1,7 @@
 package io.trefoil.client;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.trefoil.client.http.ClusterBinding;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.RetryPolicy;
@@ -29,6 +30,7 @@ public final class TrefoilBuilder {
   private Duration timeout = Duration.ofSeconds(30);
   private Duration retryTimeout = RetryPolicy.FOREVER;
   private Optional<ObjectMapper> mapper = Optional.empty();
+  private Optional<ClusterBinding> binding = Optional.empty();
   private boolean isBulk;
   private boolean isRouting = true;
   private int maxAsyncCalls = 2_048;
@@ -192,6 +194,18 @@ public final class TrefoilBuilder {
     return this;
   }
 
+  /**
+   * Sets how the client is bound to its cluster. By default it moves to a cluster that replaces its
+   * own. Clients that share a {@link ClusterBinding#permanent} all stay with one cluster.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // It is for the command line.
+  public TrefoilBuilder binding(ClusterBinding shared) {
+    binding = Optional.of(shared);
+    return this;
+  }
+
   /** For tests that suspend the machine. */
   TrefoilBuilder wallClock(InstantSource clock) {
     wallClock = clock;
@@ -226,7 +240,8 @@ public final class TrefoilBuilder {
             new RetryPolicy(timeout, retryTimeout, isBulk),
             wallClock,
             observer,
-            isRouting),
+            isRouting,
+            binding.orElseGet(ClusterBinding::movable)),
         new ValueCodec(mapper),
         maxAsyncCalls);
   }

@@ -48,6 +48,12 @@ final class ConnectionPool {
     trim();
   }
 
+  /** Closes the idle connections. */
+  synchronized void clear() {
+    idle.forEach(Connection::close);
+    idle.clear();
+  }
+
   synchronized void close() {
     isClosed = true;
     trim();

@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Keeps a client's {@link Routes} and its list of nodes current, for as long as the client is used
- * (decision 0098). No request waits for it.
+ * (decision 0098). No request waits for it. Without routing it only probes the nodes, so that the
+ * client notices a cluster that replaces its own.
  *
  * <p>The addresses that members advertise are <i>learned</i> only if the application has configured
  * one of them. Otherwise there is a proxy or a tunnel in between, which the client must not bypass.
@@ -51,8 +52,15 @@ final class Discovery {
     this.threads = threads;
   }
 
+  /** The routes of the client's cluster; those of a cluster that it has left do not count. */
   Routes routes() {
-    return routes;
+    Routes known = routes;
+    return known.cluster().equals(nodes.binding.id()) ? known : Routes.NONE;
+  }
+
+  /** Lets the next answer of a node start a refresh. */
+  void restart() {
+    dueAt = System.nanoTime();
   }
 
   /** Probes all nodes and fetches the routes in the background, unless that was done recently. */
@@ -72,11 +80,14 @@ final class Discovery {
     long pause = PERIOD_NANOS;
     try {
       nodes.all.forEach(Node::probe);
+      if (!nodes.isRouting) {
+        return;
+      }
       HttpReply response =
-          nodes.inquire(source, Routes.REQUEST.with("If-None-Match", routes.tag()));
+          nodes.inquire(source, Routes.REQUEST.with("If-None-Match", routes().tag()));
       if (response.isSuccess()) {
         adopt(Routes.read(response.header("ETag"), Json.parse(response.body())));
-      } else if (response.status() / 100 == 4 && !source.isLearned()) {
+      } else if (response.status() / 100 == 4 && response.status() != 421 && !source.isLearned()) {
         pause = BACKOFF_NANOS;
       }
       followMembers();
@@ -89,6 +100,8 @@ final class Discovery {
   }
 
   private void adopt(Routes next) {
+    // If a proxy answers the probes itself, only the routes name the cluster.
+    nodes.binding.learn(next.cluster(), "");
     if (next.areKnown()) {
       directScheme = next.cluster().equals(routes.cluster()) ? directScheme : "";
       routes = next;
@@ -99,6 +112,7 @@ final class Discovery {
    * A learned node stays while it answers, because the routes may come from a node that is cut off.
    */
   private void followMembers() {
+    Routes routes = routes();
     Collection<URI> advertised = routes.addresses().values();
     failedAt
         .entrySet()
@@ -130,15 +144,15 @@ final class Discovery {
     unknown.values().stream()
         .filter(
             address -> address.getScheme().equals(directScheme) && !failedAt.containsKey(address))
-        .forEach(this::learn);
+        .forEach(address -> learn(address, routes.cluster()));
   }
 
   /**
    * The node gets requests only after it has shown that it can be reached, is in this cluster, and
    * is ready.
    */
-  private void learn(URI address) {
-    Node node = nodes.newNode(address, address, routes.cluster());
+  private void learn(URI address, String cluster) {
+    Node node = nodes.newNode(address, address, cluster);
     if (!node.mayGet(nodes.credentials.current())) {
       return;
     }

@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The listener is told of an <i>outage</i> when all nodes have failed since the last event, or
  * when the current node keeps the stream open but fails its probes. The stream goes on trying
  * during an outage. Before it asks the nodes again, it waits for their longest {@code Retry-After}.
+ *
+ * <p>When the client moves to another cluster, the stream begins again there, without an id.
  */
 final class EventStream {
 
@@ -34,6 +36,7 @@ final class EventStream {
   private final EventListener listener;
   private final Duration longestSilence;
   private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
+  private ClusterBinding.Cluster cluster;
   private String lastId = "";
   private boolean hasBegun;
   private boolean isInOutage;
@@ -42,6 +45,7 @@ final class EventStream {
 
   EventStream(Nodes nodes, String path, EventListener listener, Duration longestSilence) {
     this.nodes = nodes;
+    this.cluster = nodes.binding.current();
     this.call = HttpCall.get(path);
     this.listener = listener;
     this.longestSilence = longestSilence;
@@ -49,12 +53,25 @@ final class EventStream {
 
   Optional<RequestProblem> follow(Duration timeout) throws InterruptedException {
     while (true) {
+      Optional<RequestProblem> mismatch =
+          nodes
+              .search
+              .await(System.nanoTime() + timeout.toNanos())
+              .filter(problem -> !problem.isPassing());
+      if (mismatch.isPresent()) {
+        return mismatch;
+      }
+      joinCluster();
       Duration requestedPause = Duration.ZERO;
       for (Node node : nodes.order(false)) {
         Subscription connection = new Subscription(node);
         RequestProblem problem = connection.read(timeout);
         if (isEnough || nodes.isClosed()) {
           return Optional.empty();
+        }
+        if (isInOtherCluster()) {
+          failedRounds = 0;
+          break;
         }
         if (isFinal(problem)) {
           return Optional.of(problem);
@@ -66,11 +83,29 @@ final class EventStream {
           problems.put(node, problem);
         }
         if (problems.keySet().containsAll(nodes.all)) {
-          beginOutage(Problems.mostTelling(problems.values()));
+          RequestProblem cause = nodes.binding.explained(Problems.mostTelling(problems.values()));
+          if (cause.name().equals(ClusterBinding.WRONG_CLUSTER) && !cause.isPassing()) {
+            return Optional.of(cause);
+          }
+          beginOutage(cause);
         }
       }
       Thread.sleep(RetryPolicy.pause(failedRounds++, requestedPause).toMillis());
     }
+  }
+
+  private boolean isInOtherCluster() {
+    return !cluster.equals(nodes.binding.current());
+  }
+
+  /** A position in the events of one cluster means nothing in another one. */
+  private void joinCluster() {
+    ClusterBinding.Cluster now = nodes.binding.current();
+    if (now.moves() != cluster.moves()) {
+      lastId = "";
+      problems.clear();
+    }
+    cluster = now;
   }
 
   private void beginOutage(RequestProblem cause) {
@@ -123,15 +158,17 @@ final class EventStream {
 
     /** Reads to the end, and says what ended it. */
     RequestProblem read(Duration timeout) throws InterruptedException {
-      Exchange exchange =
-          nodes.open(
-              node,
-              lastId.isEmpty() ? call : call.with("Last-Event-ID", lastId),
-              line -> {
-                room.acquire();
-                arrived.add(line);
-              },
-              arrived::add);
+      HttpCall request = lastId.isEmpty() ? call : call.with("Last-Event-ID", lastId);
+      var exchange = new Exchange(nodes, node, request, cluster);
+      nodes.open(
+          node,
+          request,
+          exchange,
+          line -> {
+            room.acquire();
+            arrived.add(line);
+          },
+          arrived::add);
       try {
         return readLines(timeout.compareTo(longestSilence) < 0 ? timeout : longestSilence);
       } finally {
@@ -146,7 +183,9 @@ final class EventStream {
       while (!isEnough && !nodes.isClosed()) {
         check();
         Object next = arrived.poll(Node.TICK, TimeUnit.NANOSECONDS);
-        if (next instanceof String line) {
+        if (isInOtherCluster()) {
+          break;
+        } else if (next instanceof String line) {
           Optional<RequestProblem> end = take(line);
           if (end.isPresent()) {
             return end.get();

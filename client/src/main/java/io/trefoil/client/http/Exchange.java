@@ -38,6 +38,9 @@ final class Exchange {
     void put(String line) throws InterruptedException;
   }
 
+  /** The cluster that the request names. */
+  final ClusterBinding.Cluster cluster;
+
   private final Nodes nodes;
   private final Node node;
   private final HttpCall call;
@@ -54,7 +57,8 @@ final class Exchange {
   @GuardedBy("this")
   private boolean isClosed;
 
-  Exchange(Nodes nodes, Node node, HttpCall call) {
+  Exchange(Nodes nodes, Node node, HttpCall call, ClusterBinding.Cluster cluster) {
+    this.cluster = cluster;
     this.nodes = nodes;
     this.node = node;
     this.call = call;
@@ -146,7 +150,7 @@ final class Exchange {
       throw new Connection.NotConnectedException(
           new IOException("without TLS, credentials go only to configured addresses"));
     }
-    var request = call.to(node, credentials);
+    var request = call.to(node, credentials, cluster.id());
     try {
       to.http.sendRequestHeader(request);
       to.http.sendRequestEntity(request);
@@ -187,8 +191,10 @@ final class Exchange {
         }
       }
       isComplete = true;
-      if (DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
-          null, response, HttpCoreContext.create())) {
+      // After a 421, a new connection through a load balancer may reach the right cluster.
+      if (response.getCode() != 421
+          && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(
+              null, response, HttpCoreContext.create())) {
         giveBack();
       }
       return true;

@@ -51,7 +51,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>A write in doubt is sent again only if its {@link Repeat} rule allows that ({@link
  *       #mayRepeat}). Usually it has an Idempotency-Key, and is retried only while the nodes still
  *       remember that key, so it cannot be done twice. Without one it is never retried, unless the
- *       caller has chosen to accept a duplicate.
+ *       caller has chosen to accept a duplicate. It is never sent to a cluster that has replaced
+ *       the one that may have executed it.
  *   <li>It can no longer end as "not done". If node A drops the connection and node B then reports
  *       that it has no quorum, A may still have executed the write. The caller gets "unknown"
  *       ({@link #withDoubt}), as it does if an attempt is still open at the deadline.
@@ -107,6 +108,12 @@ final class Failover {
   @SuppressWarnings("NullAway.Init")
   private Attempt last;
 
+  /** The cluster that the last attempt has named. */
+  private ClusterBinding.Cluster cluster;
+
+  /** The last round before which the client has looked for its cluster. */
+  private int searchedRound = -1;
+
   private int attempts;
   private int rounds;
   private long pauseEnd = System.nanoTime();
@@ -135,6 +142,7 @@ final class Failover {
     this.stopwatch = new Stopwatch(nodes.wallClock);
     this.round = new ArrayDeque<>(firstRound);
     this.known = nodes.all;
+    this.cluster = nodes.binding.current();
     this.deadline = System.nanoTime() + policy.timeout().toNanos();
     this.lastRoundAt =
         System.nanoTime()
@@ -241,6 +249,18 @@ final class Failover {
       if (nodes.isClosed()) {
         return Optional.of(own("closed", "the client is closed"));
       }
+      if (searchedRound < rounds
+          && open.isEmpty()
+          && left() > 0
+          && System.nanoTime() - pauseEnd >= 0) {
+        searchedRound = rounds;
+        Optional<RequestProblem> problem = nodes.search.await(deadline);
+        if (problem.isPresent() && !problem.get().isPassing()) {
+          return Optional.of(new Answer.Failed(problem.get()));
+        }
+        problem.ifPresent(late -> problems.putIfAbsent(nodes.all.get(0), late));
+        continue;
+      }
       if (answered.isEmpty() && (left() <= 0 || !advance() && !isWorthWaiting())) {
         return Optional.empty();
       }
@@ -319,8 +339,12 @@ final class Failover {
       return;
     }
     round.remove(node);
-    if (isFit(node) && mayRepeat() && left() > 0) {
-      start(new Attempt(node, new Exchange(nodes, node, call), needsToken));
+    boolean isFit = isFit(node);
+    // This is read first, so that mayRepeat notices every move that the attempt would follow.
+    ClusterBinding.Cluster now = nodes.binding.current();
+    if (isFit && mayRepeat() && left() > 0) {
+      cluster = now;
+      start(new Attempt(node, new Exchange(nodes, node, call, cluster), needsToken));
     } else if (needsToken) {
       nodes.budget.giveBack();
     }
@@ -356,13 +380,18 @@ final class Failover {
   private boolean mayRepeat() {
     OptionalLong since = open.isEmpty() ? inDoubtSince : earlierDoubt(open.get(0));
     return since.isEmpty()
-        || switch (call.repeat()) {
-          case READ, ALWAYS -> true;
-          case NEVER -> false;
-          case WHILE_KNOWN ->
-              System.nanoTime() - since.getAsLong() + stopwatch.missed().toNanos()
-                  < nodes.idempotencyTime.orElse(RetryPolicy.FOREVER).toNanos();
-        };
+        || (call.isRead() || !hasLeft(cluster))
+            && switch (call.repeat()) {
+              case READ, ALWAYS -> true;
+              case NEVER -> false;
+              case WHILE_KNOWN ->
+                  System.nanoTime() - since.getAsLong() + stopwatch.missed().toNanos()
+                      < nodes.idempotencyTime.orElse(RetryPolicy.FOREVER).toNanos();
+            };
+  }
+
+  private boolean hasLeft(ClusterBinding.Cluster earlier) {
+    return earlier.moves() != nodes.binding.current().moves();
   }
 
   private OptionalLong earlierDoubt(Attempt attempt) {
@@ -508,6 +537,14 @@ final class Failover {
       return true;
     }
     RequestProblem problem = failed.problem();
+    if (problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
+      // What the address has answered before came from another node.
+      problems.remove(attempt.node);
+      if (hasLeft(attempt.exchange.cluster)) {
+        stay();
+        return false;
+      }
+    }
     note(attempt, problem);
     if (problem.document().isMissingNode()
         ? !problem.isOfClient()
@@ -595,12 +632,20 @@ final class Failover {
   }
 
   private Answer giveUp() {
+    if (doubt.isPresent() && hasLeft(cluster)) {
+      String detail = "it was not repeated, because cluster %s has replaced cluster %s";
+      return new Answer.Failed(
+          Problems.notDone(
+              ClusterBinding.WRONG_CLUSTER,
+              detail.formatted(nodes.binding.id(), cluster.id()),
+              doubt.get().endpoint()));
+    }
     return problems.isEmpty()
         ? doubt
             .<Answer>map(Answer.Failed::new)
             .orElseGet(
                 () -> own("timeout", "the time was over before a node could take the request"))
-        : new Answer.Failed(Problems.mostTelling(problems.values()));
+        : new Answer.Failed(nodes.binding.explained(Problems.mostTelling(problems.values())));
   }
 
   /**

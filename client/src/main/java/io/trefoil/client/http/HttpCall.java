@@ -222,8 +222,11 @@ public final class HttpCall {
         .map(field -> "without the field '" + field + "'");
   }
 
-  /** The request for a node, with these further headers: names and values, alternating. */
-  BasicClassicHttpRequest to(Node node, List<String> credentials) {
+  /**
+   * The request for a node, with these further headers: names and values, alternating. It names the
+   * cluster, unless that is empty text or the application has named one.
+   */
+  BasicClassicHttpRequest to(Node node, List<String> credentials, String cluster) {
     var request =
         new BasicClassicHttpRequest(method, null, null, node.configured.getRawPath() + path);
     request.addHeader("Host", node.configured.getRawAuthority());
@@ -234,8 +237,8 @@ public final class HttpCall {
       request.addHeader("User-Agent", "trefoil-java");
     }
     headers.forEach(request::setHeader);
-    if (node.isLearned()) {
-      request.setHeader("Trefoil-Cluster", node.cluster);
+    if (!cluster.isEmpty() && !request.containsHeader(ClusterBinding.HEADER)) {
+      request.setHeader(ClusterBinding.HEADER, cluster);
     }
     if (body.length > 0 || method.equals("PUT") || method.equals("POST")) {
       request.addHeader("Content-Length", body.length);

@@ -23,7 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections and threads of one client, and the order in which it asks the nodes. */
 final class Nodes {
-  private static final int PROBE_MILLIS = 3_000;
+  static final HttpCall PROBE =
+      HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
+  static final int PROBE_MILLIS = 3_000;
+
+  /** A header that only the answers of nodes have. */
+  static final String EPOCH = "Trefoil-Epoch";
+
   private static final long LOOKUP_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
@@ -58,6 +64,9 @@ final class Nodes {
   final RequestObserver observer;
   final Credentials credentials;
   final InstantSource wallClock;
+  final ClusterBinding binding;
+  final ClusterSearch search;
+  final boolean isRouting;
 
   /** Whether the last request ended without reaching any node. */
   volatile boolean areLost;
@@ -67,7 +76,6 @@ final class Nodes {
 
   private final Threads threads = new Threads();
   private final Discovery discovery = new Discovery(this, threads);
-  private final boolean isRouting;
 
   /**
    * A request for a key without a quorum keeps its connection for seconds, so such requests get
@@ -87,7 +95,10 @@ final class Nodes {
       InstantSource wallClock,
       RetryBudget budget,
       RequestObserver observer,
-      boolean isRouting) {
+      boolean isRouting,
+      ClusterBinding binding) {
+    this.binding = binding;
+    this.search = new ClusterSearch(this, binding, threads);
     this.isRouting = isRouting;
     this.observer = observer;
     this.budget = budget;
@@ -115,6 +126,14 @@ final class Nodes {
 
   synchronized void removeIf(Predicate<Node> which) {
     all = all.stream().filter(which.negate()).toList();
+  }
+
+  /** Drops what the client has learned about the cluster that it has just left. */
+  void forgetCluster() {
+    removeIf(Node::isLearned);
+    pool.clear();
+    idempotencyTime = Optional.empty();
+    discovery.restart();
   }
 
   /**
@@ -250,27 +269,34 @@ final class Nodes {
   }
 
   /** Opens a stream, which does not count against the limit on connections. */
-  Exchange open(Node node, HttpCall call, Exchange.Lines lines, Consumer<Answer> then) {
-    var exchange = new Exchange(this, node, call);
+  void open(
+      Node node, HttpCall call, Exchange exchange, Exchange.Lines lines, Consumer<Answer> then) {
     threads.execute(
         () -> {
           lookUpIfDue(node);
           then.accept(ask(node, call, exchange, lines));
         });
-    return exchange;
   }
 
   /** Sends a short request for the client's own needs, on this thread. */
   HttpReply inquire(Node node, HttpCall call) throws IOException, InterruptedException {
     lookUpIfDue(node);
-    HttpReply reply = new Exchange(this, node, call).finish(PROBE_MILLIS, null);
+    HttpReply reply = new Exchange(this, node, call, binding.current()).finish(PROBE_MILLIS, null);
     node.name = reply.header(Answer.COORDINATOR);
-    return noted(reply);
+    return noted(node, reply);
   }
 
   private Answer ask(Node node, HttpCall call, Exchange exchange, Exchange.@Nullable Lines lines) {
     try {
-      Answer answer = ProblemReader.answer(node.endpoint, call, noted(exchange.finish(0, lines)));
+      HttpReply reply = noted(node, exchange.finish(0, lines));
+      if (reply.status() == 421 && !exchange.cluster.id().isEmpty()) {
+        return new Answer.Failed(
+            ProblemReader.ofStranger(node.endpoint, reply, exchange.cluster.id()));
+      }
+      if (reply.isSuccess()) {
+        search.served();
+      }
+      Answer answer = ProblemReader.answer(node.endpoint, call, reply);
       return node.isLearned() ? ProblemReader.ofLearned(call, answer) : answer;
     } catch (IOException e) {
       return new Answer.Failed(ProblemReader.of(node.endpoint, call, e));
@@ -282,8 +308,9 @@ final class Nodes {
   }
 
   /** Only the answer of a node starts the discovery, and keeps it going. */
-  private HttpReply noted(HttpReply reply) {
-    if (isRouting && reply.head().containsHeader("Trefoil-Epoch")) {
+  private HttpReply noted(Node node, HttpReply reply) {
+    search.observe(node, reply);
+    if ((isRouting || binding.mayMove) && reply.head().containsHeader(EPOCH)) {
       discovery.refreshIfDue();
     }
     return reply;
@@ -293,7 +320,7 @@ final class Nodes {
    * Updates the addresses of a configured name, which Java caches. The node keeps its own for as
    * long as the name has it.
    */
-  private void lookUpIfDue(Node node) {
+  void lookUpIfDue(Node node) {
     if (!node.isConfigured() || System.nanoTime() - node.nextLookupAt < 0) {
       return;
     }
@@ -339,9 +366,8 @@ final class Nodes {
 
   private boolean isReady(Node node) throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    HttpReply response =
-        inquire(node, HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ));
-    if (node.isLearned() && !response.isSuccess()) {
+    HttpReply response = inquire(node, PROBE);
+    if (response.status() == 421 || node.isLearned() && !response.isSuccess()) {
       node.isUnready = true;
       node.suspect();
       return false;

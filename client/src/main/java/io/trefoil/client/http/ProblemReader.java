@@ -100,9 +100,20 @@ final class ProblemReader {
         "client-error", outcome(call.isRead(), OutcomeKind.UNKNOWN), detail, endpoint);
   }
 
+  /** A node that is not in the client's cluster counts as one that cannot be reached. */
+  static RequestProblem ofStranger(URI endpoint, HttpReply refusal, String own) {
+    String other = refusal.header(ClusterBinding.HEADER);
+    return other.isEmpty() || other.equals(own)
+        ? unreachable(endpoint, "it has not joined cluster " + own + ", or is in another one")
+        : Problems.notDone(
+            ClusterBinding.WRONG_CLUSTER,
+            endpoint + " is in cluster " + other + ", but this client belongs to cluster " + own,
+            endpoint);
+  }
+
   /**
-   * A learned address may have passed to another cluster or program, or may want a token that the
-   * configured ones do not. None of that must end the request.
+   * A learned address may have passed to another program, or may want a token that the configured
+   * ones do not. None of that must end the request.
    */
   static Answer ofLearned(HttpCall call, Answer answer) {
     if (!(answer instanceof Answer.Failed failed)) {
@@ -113,7 +124,7 @@ final class ProblemReader {
       return new Answer.Failed(
           noAnswer(problem.endpoint(), call, "did not answer like a Trefoil node"));
     }
-    return problem.status() == 401 || problem.status() == 421
+    return problem.status() == 401
         ? new Answer.Failed(unreachable(problem.endpoint(), problem.detail()))
         : answer;
   }

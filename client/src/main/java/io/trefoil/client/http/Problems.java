@@ -27,6 +27,18 @@ public final class Problems {
         name, 0, outcome, detail, Duration.ZERO, endpoint, MissingNode.getInstance());
   }
 
+  /** A problem with the client's cluster that no retry can fix. */
+  static RequestProblem misdirected(String detail, URI endpoint) {
+    return new RequestProblem(
+        ClusterBinding.WRONG_CLUSTER,
+        421,
+        OutcomeKind.NONE,
+        detail,
+        Duration.ZERO,
+        endpoint,
+        MissingNode.getInstance());
+  }
+
   /** Reads the problem of one operation in the answer to a transaction. */
   public static RequestProblem ofRefusedOperation(URI endpoint, JsonNode document) {
     RequestProblem problem = ProblemReader.ofPart(endpoint, false, document);
@@ -66,8 +78,8 @@ public final class Problems {
 
   /**
    * Picks the problem to show to the caller. Best is a node's answer about the cluster, such as a
-   * missing quorum; then a node's answer that it is not ready; then the answer of another server.
-   * If nobody answered, the message lists the failures of all nodes.
+   * missing quorum; then a node's answer that it is not ready; then that of another cluster, and of
+   * another server. If nobody answered, the message lists the failures of all nodes.
    */
   static RequestProblem mostTelling(Collection<RequestProblem> problems) {
     RequestProblem best = Collections.max(problems, Comparator.comparingInt(Problems::weight));
@@ -80,12 +92,15 @@ public final class Problems {
   }
 
   static int weight(RequestProblem problem) {
+    if (problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
+      return 2;
+    }
     if (problem.document().isMissingNode()) {
       return problem.status() == 0 ? 0 : 1;
     }
     if (problem.name().equals("not-ready")) {
-      return 2;
+      return 3;
     }
-    return problem.document().has("missing") ? 4 : 3;
+    return problem.document().has("missing") ? 5 : 4;
   }
 }

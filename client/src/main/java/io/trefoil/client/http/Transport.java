@@ -42,6 +42,7 @@ public final class Transport implements AutoCloseable {
    * @param wallClock reveals that the machine was suspended ({@link Stopwatch}); normally {@link
    *     InstantSource#system}
    * @param isRouting whether to learn the ring and further nodes ({@link Discovery})
+   * @param binding keeps the cluster to which the requests go
    */
   public Transport(
       List<URI> endpoints,
@@ -50,7 +51,8 @@ public final class Transport implements AutoCloseable {
       RetryPolicy policy,
       InstantSource wallClock,
       RequestObserver observer,
-      boolean isRouting) {
+      boolean isRouting,
+      ClusterBinding binding) {
     this(
         new Nodes(
             endpoints,
@@ -59,7 +61,8 @@ public final class Transport implements AutoCloseable {
             wallClock,
             new RetryBudget(System::nanoTime),
             observer,
-            isRouting),
+            isRouting,
+            binding),
         policy);
   }
 
@@ -99,6 +102,11 @@ public final class Transport implements AutoCloseable {
   /** Returns a stopwatch that starts now. */
   public Stopwatch stopwatch() {
     return new Stopwatch(nodes.wallClock);
+  }
+
+  /** How often the client has moved to a cluster that replaced its own. */
+  public int moves() {
+    return nodes.binding.current().moves();
   }
 
   /** The nodes, in the order given. */

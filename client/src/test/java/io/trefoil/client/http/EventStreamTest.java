@@ -115,7 +115,8 @@ class EventStreamTest extends StandIns implements WatchListener {
             InstantSource.system(),
             new RetryBudget(System::nanoTime),
             RequestObserver.NONE,
-            false);
+            false,
+            ClusterBinding.movable());
     var stream = new EventStream(nodes, "/", (name, data) -> !name.equals("put"), silence);
     try {
       assertEquals(

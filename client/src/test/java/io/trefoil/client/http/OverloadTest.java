@@ -238,7 +238,8 @@ class OverloadTest extends StandIns {
             InstantSource.system(),
             new RetryBudget(budgetClock),
             RequestObserver.NONE,
-            false);
+            false,
+            ClusterBinding.movable());
   }
 
   private Failover failover(Duration timeout, Duration retryTimeout) {
