@@ -593,6 +593,8 @@ paths:
                       advice: Start more nodes, until there are 3.
                 version: 13
                 versionHeldBy: []
+                state: never-closed
+                replaces: null
                 stable: true
                 council: [5f1c9e0a77b3d214]
                 steward: 5f1c9e0a77b3d214
@@ -1111,6 +1113,24 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/ReplicationRefused'}
         '503': {$ref: '#/components/responses/StewardSilent'}
+  /v1/cluster/open:
+    post:
+      operationId: openCluster
+      tags: [Cluster]
+      summary: Let a cluster that waits for its restore serve clients
+      description: |
+        A cluster that was founded with `trefoil.cluster.await-restore` answers requests for keys with 503, until it is
+        opened. Only operators who send the header `Trefoil-Restore: true` are served. An open cluster answers that header
+        with 409 and the problem `urn:trefoil:problem:already-open`: "The cluster does not wait for a restore".
+      requestBody: {$ref: '#/components/requestBodies/Opening'}
+      responses:
+        '204':
+          description: The cluster is open.
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/OpenRefused'}
+        '503': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/council:force:
     post:
       operationId: forceCouncil
@@ -1299,6 +1319,13 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Replication'}
           example: {replication: 5}
+    Opening:
+      description: The cluster that this one replaces, if there is one.
+      required: true
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Opening'}
+          example: {replaces: 5f1c9e0a77b3d214}
     GiveUp:
       description: The names of all lost members of the council.
       required: true
@@ -1475,6 +1502,17 @@ components:
             status: 409
             detail: >-
               5 replicas need 5 active members, but the cluster has 4.
+            outcome: refused
+    OpenRefused:
+      description: The cluster's version is too old, or the cluster would replace itself.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example:
+            type: urn:trefoil:problem:open-refused
+            title: The cluster cannot be opened like this
+            status: 409
+            detail: A cluster cannot replace itself.
             outcome: refused
     CouncilNotLost:
       description: The council still has its majority, or the names differ from the lost members.
@@ -1884,9 +1922,9 @@ components:
     Cluster:
       description: The cluster as one node sees it.
       type: object
-      required: [summary, name, id, epoch, version, versionHeldBy, stable, council, steward, replication, outage,
-        waitingFor, forcedEpoch, damaged, damagedAt, outdated, awaited, silent, starting, far, blocked, cloned,
-        busiest, partitions, members, activities]
+      required: [summary, name, id, epoch, version, versionHeldBy, state, replaces, stable, council, steward,
+        replication, outage, waitingFor, forcedEpoch, damaged, damagedAt, outdated, awaited, silent, starting, far,
+        blocked, cloned, busiest, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -1916,6 +1954,12 @@ components:
             `trefoil.cluster.max-version`, or are away.
           type: array
           items: {type: string}
+        state:
+          description: |
+            `closed` while the cluster waits for its restore, and `opened` afterwards; `never-closed` if it was founded
+            open; null while no map is known.
+          type: [string, 'null']
+        replaces: {type: [string, 'null'], description: The id of the cluster whose clients move to this one.}
         stable: {type: boolean, description: 'Every partition is fully replicated, and no node has a surplus replica.'}
         council:
           description: Ids of the members that decide on changes of the cluster map.
@@ -2375,6 +2419,11 @@ components:
       required: [replication]
       properties:
         replication: {type: integer, enum: [3, 5], description: How many replicas each key should have.}
+    Opening:
+      description: How to open a cluster.
+      type: object
+      properties:
+        replaces: {type: string, description: The id of the lost cluster whose clients should move to this one.}
     GiveUp:
       description: The members to give up.
       type: object

@@ -8,6 +8,7 @@ import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.RequestCheck;
+import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.access.Need;
@@ -121,7 +122,8 @@ public class AccessPolicy {
     RequestTarget target = RequestTarget.of(http);
     Optional<Need> need = ApiEndpoint.of(target).need;
     need.ifPresent(caller::require);
-    Callers.set(http, caller);
+    Callers.set(
+        http, RequestOptions.isRestore(http.request().headers()) ? caller.restoring() : caller);
     unreadAnswers.authenticated(http.request(), caller.client());
     if (need.filter(each -> each.role() == Role.OPERATOR).isPresent()
         && RequestCheck.READ_METHODS.contains(http.request().method())) {

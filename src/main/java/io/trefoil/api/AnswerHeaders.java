@@ -5,7 +5,9 @@ import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
+import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpHeaders;
@@ -25,6 +27,9 @@ final class AnswerHeaders {
 
   /// The epoch of its cluster map.
   private static final AsciiString EPOCH = AsciiString.cached("Trefoil-Epoch");
+
+  /// The id of the cluster whose clients should move to this node's cluster.
+  private static final AsciiString REPLACES = AsciiString.cached("Trefoil-Replaces");
 
   /// Browsers and proxies may keep an answer, but must ask before they use it.
   private static final AsciiString REVALIDATE = AsciiString.cached("no-cache");
@@ -67,6 +72,9 @@ final class AnswerHeaders {
     if (isRoot) {
       response.putHeader(IDEMPOTENCY_TIME, idempotencyTime.toMillis() + "ms");
     }
+    if (isRoot || response.getStatusCode() == ProblemKind.WRONG_CLUSTER.status()) {
+      addCluster(response);
+    }
     response.putHeader(COORDINATOR, node.name());
     response.putHeader(EPOCH, Long.toString(node.epoch()));
     if (!response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
@@ -78,6 +86,15 @@ final class AnswerHeaders {
     String sent = response.headers().get(HttpHeaders.CONTENT_TYPE);
     if (sent != null && sent.startsWith(MediaType.SERVER_SENT_EVENTS)) {
       response.putHeader(UNBUFFERED, "no");
+    }
+  }
+
+  private void addCluster(HttpServerResponse response) {
+    if (!node.clusterId().isEmpty()) {
+      response.putHeader(RequestOptions.CLUSTER, node.clusterId());
+      node.restoreState()
+          .flatMap(RestoreState::replacesText)
+          .ifPresent(id -> response.putHeader(REPLACES, id));
     }
   }
 

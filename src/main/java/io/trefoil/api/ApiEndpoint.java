@@ -37,6 +37,7 @@ enum ApiEndpoint {
   PREVIEW(PreviewResource.ROOT, "POST", Need.of(Role.READER)),
   MEMBERS(OperatorResource.MEMBERS + "/*", "POST", Need.of(Role.OPERATOR)),
   REPLICATION(ClusterResource.ROOT + "/replication", "POST", Need.of(Role.OPERATOR)),
+  OPEN(ClusterResource.ROOT + "/open", "POST", Need.of(Role.OPERATOR)),
   COUNCIL(ClusterResource.ROOT + "/council:force", "POST", Need.of(Role.OPERATOR)),
   SNAPSHOTS(SnapshotResource.ROOT, "POST", Need.of(Role.OPERATOR)),
   SNAPSHOT(SnapshotResource.ROOT + "/*", "GET, HEAD, DELETE", Need.of(Role.OPERATOR)),

@@ -13,6 +13,7 @@ import io.trefoil.cli.cluster.ClusterCommand;
 import io.trefoil.cli.cluster.CouncilCommand;
 import io.trefoil.cli.cluster.DecommissionCommand;
 import io.trefoil.cli.cluster.ExplainCommand;
+import io.trefoil.cli.cluster.OpenCommand;
 import io.trefoil.cli.cluster.PrepareStopCommand;
 import io.trefoil.cli.cluster.PreviewCommand;
 import io.trefoil.cli.cluster.RecommissionCommand;
@@ -93,6 +94,7 @@ record CommandSection(String heading, List<Object> commands) {
             "Recover from failures",
             new CheckDiskCommand(),
             new CouncilCommand(),
+            new OpenCommand(),
             new RecoveryCommand()),
         of("Measure and test", new BenchCommand(), new SimulateCommand(), new LabCommand()));
   }

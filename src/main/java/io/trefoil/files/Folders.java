@@ -51,7 +51,7 @@ public final class Folders {
   }
 
   /// Makes the entries of the folder that holds `path` durable.
-  static void syncParent(Path path) throws IOException {
+  public static void syncParent(Path path) throws IOException {
     try (FileChannel folder =
         FileChannel.open(path.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
       folder.force(true);

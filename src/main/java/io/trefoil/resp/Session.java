@@ -336,13 +336,15 @@ public final class Session {
                     .toList());
   }
 
-  /// Throws a [ProblemException] if this node is not in touch with its cluster.
+  /// Throws a [ProblemException] if this node is not in touch with its cluster, or if the cluster
+  /// waits for its restore.
   public void requireServing() {
     Readiness readiness = services.node().readiness();
     if (!readiness.canServe()) {
       throw new ProblemException(
           Problem.of(ProblemKind.NOT_READY, readiness.reason() + " Nothing was done."));
     }
+    keys().requireOpen(caller());
   }
 
   /// Whether too few voters of a key seem to be alive.

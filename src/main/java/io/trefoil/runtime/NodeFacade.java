@@ -5,6 +5,7 @@ import io.smallrye.common.vertx.VertxContext;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.core.machine.Command;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Value;
@@ -190,6 +191,11 @@ public class NodeFacade {
   /// The id of the node's cluster; empty text while it has no map.
   public String clusterId() {
     return status.clusterId();
+  }
+
+  /// Whether the node's cluster waits for its restore; empty while the node has no map.
+  public Optional<RestoreState> restoreState() {
+    return status.restoreState();
   }
 
   /// Whether every key would keep its quorum if one more node failed, as far as this node knows.
@@ -383,6 +389,13 @@ public class NodeFacade {
   /// @param millis how long to wait for the map to change; 25,000 at most
   public Uni<CommandResult> setReplication(int replicas, long millis) {
     return command(number -> new Command.SetReplication(number, replicas), millis);
+  }
+
+  /// Lets the cluster serve clients; see [Command.Open].
+  ///
+  /// @param millis how long to wait for the map to change; 25,000 at most
+  public Uni<CommandResult> open(long replaces, long millis) {
+    return command(number -> new Command.Open(number, replaces), millis);
   }
 
   /// Asks once whether the cluster could do without a member now. Nothing is reserved.

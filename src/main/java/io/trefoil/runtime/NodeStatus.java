@@ -1,5 +1,6 @@
 package io.trefoil.runtime;
 
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.view.Readiness;
@@ -26,6 +27,7 @@ public class NodeStatus {
   private volatile String name = "";
   private volatile String host = "";
   private volatile String clusterId = "";
+  private volatile Optional<RestoreState> restoreState = Optional.empty();
   private volatile long epoch;
   private volatile boolean bound;
   private volatile boolean survivesFailure;
@@ -166,9 +168,14 @@ public class NodeStatus {
     return clusterId;
   }
 
-  /// Sets the id of the node's cluster.
-  public void setClusterId(String text) {
-    clusterId = text;
+  Optional<RestoreState> restoreState() {
+    return restoreState;
+  }
+
+  /// Sets the id of the node's cluster, and whether that cluster serves clients.
+  public void setCluster(String id, RestoreState state) {
+    restoreState = Optional.of(state);
+    clusterId = id;
   }
 
   boolean survivesFailure() {

@@ -6,6 +6,7 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.Need;
+import io.trefoil.runtime.access.Role;
 import io.vertx.core.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -33,6 +34,9 @@ public final class Caller {
 
   /// See [#inParts].
   final boolean isInParts;
+
+  /// See [#restoring].
+  final boolean isRestoring;
 
   final PendingWork pending;
 
@@ -66,6 +70,7 @@ public final class Caller {
     this.waitingOperations = new AtomicInteger();
     this.pending = new PendingWork();
     this.isInParts = false;
+    this.isRestoring = false;
     this.expires = expires;
     this.realm = realm;
     this.rights = rights;
@@ -76,7 +81,7 @@ public final class Caller {
     this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : named;
   }
 
-  private Caller(Caller whole) {
+  private Caller(Caller whole, boolean isInParts, boolean isRestoring) {
     this.rights = whole.rights;
     this.origin = whole.origin;
     this.isCurrent = whole.isCurrent;
@@ -86,13 +91,23 @@ public final class Caller {
     this.expires = whole.expires;
     this.waitingOperations = whole.waitingOperations;
     this.pending = whole.pending;
-    this.isInParts = true;
+    this.isInParts = isInParts;
+    this.isRestoring = isRestoring;
   }
 
   /// The same caller, for the parts of a long request. The rate limit delays them, but never
   /// refuses them, because that would leave the request half done.
   public Caller inParts() {
-    return new Caller(this);
+    return new Caller(this, true, isRestoring);
+  }
+
+  /// The same caller, which says that it restores a closed cluster. Only a closed cluster serves
+  /// it.
+  ///
+  /// @throws ProblemException if it is not an operator
+  public Caller restoring() {
+    require(Need.of(Role.OPERATOR));
+    return new Caller(this, isInParts, true);
   }
 
   /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
@@ -23,6 +24,8 @@ import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.runtime.settings.MemoryPlan;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.runtime.view.KeyView;
+import io.trefoil.runtime.view.Readiness;
+import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -37,6 +40,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,7 +51,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 ///
 /// A batch or a large value first waits unread for its turn ([Intake]). Then every request passes
 /// these steps:
-/// 1. **Rights.** The [Caller] must have the role for the parsed key or prefix.
+/// 1. **Rights.** The [Caller] must have the role for the parsed key or prefix, and the cluster
+///    must not wait for its restore.
 /// 2. **Rate.** [RateLimit] delays or refuses a client that sends too fast.
 /// 3. **Memory.** A batch or listing waits for memory for the values that it will read
 ///    ([ReadMemory]). Uploads, watches and listings also count against a [Budget].
@@ -193,6 +198,7 @@ public class KeyService {
   /// Sends a request to all nodes, at the caller's rate. The caller's rights for its content must
   /// have been checked.
   public Uni<BroadcastResult> broadcast(Caller caller, Value request) {
+    requireOpen(caller);
     return atRate(
         caller,
         () ->
@@ -220,6 +226,7 @@ public class KeyService {
 
   private Uni<Outcome> admit(
       Caller caller, Request request, int count, boolean acceptsLongerTimeout) {
+    requireOpen(caller);
     var source = new CallerSource(caller, acceptsLongerTimeout);
     if (caller.isWarmUp()) {
       return send(caller, source, request, count);
@@ -265,6 +272,7 @@ public class KeyService {
   ///   that were read stays reserved until it has finished
   public <T> Uni<T> batch(Caller caller, List<Item> items, Supplier<Uni<T>> answer) {
     caller.requireCurrent();
+    requireOpen(caller);
     List<Item> allowed = new ArrayList<>(items.size());
     for (Item item : items) {
       try {
@@ -418,6 +426,7 @@ public class KeyService {
   /// @throws ProblemException if the caller may not read the prefix, or has too many open listings
   public KeyCursor list(Caller caller, KeyCursor.Query query) {
     caller.require(Need.of(Role.READER, query.level().prefix()));
+    requireOpen(caller);
     return new KeyCursor(this, caller, query, listings.take(caller.client(), 1));
   }
 
@@ -427,6 +436,7 @@ public class KeyService {
   /// @param answer builds the answer. Memory for a page stays reserved until it has finished
   public <T> Uni<T> snapshot(Caller caller, SnapshotRequest request, Function<Outcome, T> answer) {
     caller.require(Need.of(Role.OPERATOR));
+    requireOpen(caller);
     return atRate(
         caller,
         () ->
@@ -471,7 +481,26 @@ public class KeyService {
           case WatchedKeys.WithPrefix(String prefix) -> prefix;
         };
     caller.require(Need.of(Role.READER, named));
+    requireOpen(caller);
     return new KeyWatch(this, caller, keys, values, watches.take(caller.client(), 1));
+  }
+
+  /// Keeps clients out of a cluster that waits for its restore, and the restore out of an open one.
+  /// A node without a map refuses too, because the map that it gets next may be a closed one.
+  public void requireOpen(Caller caller) {
+    Optional<RestoreState> state = node.restoreState();
+    if (caller.isWarmUp() || state.isPresent() && state.get().isClosed() == caller.isRestoring) {
+      return;
+    }
+    if (state.isEmpty()) {
+      throw OutcomeProblems.notDone(Outcome.Reason.NotReady.NO_MAP);
+    }
+    throw new ProblemException(
+        caller.isRestoring
+            ? Problem.of(
+                ProblemKind.ALREADY_OPEN,
+                "The cluster is open, so it takes no request with the header Trefoil-Restore.")
+            : Problem.of(ProblemKind.NOT_READY, Readiness.CLOSED + " Nothing was done."));
   }
 
   /// Begins work that counts as one operation against the caller's rate.

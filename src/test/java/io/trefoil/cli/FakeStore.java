@@ -41,6 +41,7 @@ public final class FakeStore implements AutoCloseable {
   private final Set<String> refusedOnce = ConcurrentHashMap.newKeySet();
   private volatile boolean isOverloaded;
   private volatile String clusterId;
+  private volatile String joined;
 
   /// An answer given by a test.
   ///
@@ -113,6 +114,12 @@ public final class FakeStore implements AutoCloseable {
     clusterId = id;
   }
 
+  /// From now on, answers name this cluster. A request for another one gets 421, with the claim
+  /// that this cluster replaces it.
+  public void joinCluster(String id) {
+    joined = id;
+  }
+
   /// The number of operations in each batch that was carried out, in order.
   public List<Integer> batchSizes() {
     return List.copyOf(batchSizes);
@@ -131,6 +138,9 @@ public final class FakeStore implements AutoCloseable {
   private void handle(HttpExchange exchange) {
     try (exchange) {
       byte[] body = exchange.getRequestBody().readAllBytes();
+      if (refusesOtherCluster(exchange)) {
+        return;
+      }
       if (exchange.getRequestMethod().equals("OPTIONS")) {
         // A probe, which a client sends or not, depending on the time.
         answer(exchange, 204, new byte[0]);
@@ -166,6 +176,21 @@ public final class FakeStore implements AutoCloseable {
     synchronized (scripted) {
       return scripted.poll();
     }
+  }
+
+  private boolean refusesOtherCluster(HttpExchange exchange) throws IOException {
+    String own = joined;
+    if (own == null) {
+      return false;
+    }
+    exchange.getResponseHeaders().set("Trefoil-Cluster", own);
+    String wanted = exchange.getRequestHeaders().getFirst("Trefoil-Cluster");
+    if (wanted == null || wanted.equals(own)) {
+      return false;
+    }
+    exchange.getResponseHeaders().set("Trefoil-Replaces", wanted);
+    answer(exchange, 421, new byte[0]);
+    return true;
   }
 
   private void answerNormally(HttpExchange exchange, byte[] body) throws IOException {

@@ -10,7 +10,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.api.RealNode;
-import io.trefoil.cli.backup.ForeignBackup;
+import io.trefoil.cli.backup.file.ForeignBackup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -155,13 +155,12 @@ class ManyKeysTest {
     String saved = folder.resolve("saved").toString();
     done("backup", saved, "--prefix", "part/");
     assertTrue(captured.out().startsWith("saved 3 records under 'part/'"), captured.out());
-    try (var files = Files.newDirectoryStream(Path.of(saved), "[!.]*")) {
-      for (Path file : files) {
+    try (var files = Files.walk(Path.of(saved))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertEquals(
             "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
       }
     }
-    assertEquals(1, run("backup", saved, "--resume"), "it is no backup of all keys");
     done("delete", "--prefix", "part/");
     assertEquals(1, run("restore", saved, "--prefix", "parts"));
     done("restore", saved, "--prefix", "part/a +", "--verify", "--json");

@@ -71,7 +71,7 @@ class FiveReplicasIT {
       assertEquals(clients.values(), console.out().lines().count());
       assertEquals(
           0,
-          Retrying.run(console, "backup", "--resume", folder.resolve("backup").toString(), first),
+          Retrying.run(console, "backup", folder.resolve("backup").toString(), first),
           console.err());
     }
   }

@@ -7,9 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.backup.file.Backup;
-import io.trefoil.cli.backup.file.FileSummary;
-import io.trefoil.cli.backup.file.RecordsReader;
+import io.trefoil.cli.backup.file.BackupTarget;
+import io.trefoil.cli.backup.file.Backups;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
@@ -181,15 +180,10 @@ class TransfersIT {
 
   private static Map<String, Long> balancesIn(Path path) {
     Map<String, Long> balances = new TreeMap<>();
-    try {
-      Backup backup = Backup.open(path);
-      for (FileSummary file : backup.manifest().files()) {
-        try (RecordsReader reader = backup.open(file)) {
-          for (var next = reader.next(); next.isPresent(); next = reader.next()) {
-            balances.put(next.get().key().text(), number(next.get().value()));
-          }
-        }
-      }
+    try (BackupTarget target = BackupTarget.of(path.toString(), Duration.ZERO)) {
+      new Backups(target)
+          .choose(true)
+          .forEach(saved -> balances.put(saved.key().text(), number(saved.value())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,47 +1,49 @@
 package io.trefoil.processes;
 
+import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.backup.file.ForeignBackup;
+import io.trefoil.files.Folders;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
+import io.trefoil.resp.RawResp;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Makes a backup of three packaged processes while clients write and one node is dead. The first
-/// backup process is killed, and the next one continues. Then a new cluster is restored from the
-/// backup.
+/// The drill for a lost cluster. Three packaged processes are backed up while clients write and one
+/// node is dead. A new cluster stays closed through a restart and a failed restore, and then opens.
 class BackupIT {
 
   private static final int RECORDS = 2_000;
 
   /// Smaller than a file of this backup.
-  private static final int LIMIT_KIB = 64;
+  private static final int LIMIT_KIB = 16;
 
   /// Between two writes, because the machine has other work.
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private static final int PARTITION_COUNT = 512;
   private static final String PARTITIONS = "trefoil.cluster.partitions=" + PARTITION_COUNT;
+
+  private static final String WAITS = "cluster waits for its restore";
+  private static final String AWAIT = "trefoil.cluster.await-restore=true";
 
   /// A restore repeats a write only while the nodes remember it, whatever its retry timeout.
   private static final String REPEATS =
@@ -52,7 +54,7 @@ class BackupIT {
   private final TestConsole captured = new TestConsole();
 
   @Test
-  void aFreshClusterGetsBackWhatWasSavedByABackupThatWasKilledHalfway() throws Exception {
+  void aClosedClusterGetsBackWhatWasSavedAndServesNobodyBefore() throws Exception {
     Path records = records();
     Path saved = folder.resolve("saved");
     try (RunningCluster cluster = RunningCluster.start(3, home("first"), PARTITIONS)) {
@@ -64,26 +66,84 @@ class BackupIT {
       fillDisk(cluster.endpoints(2));
       Thread writer = Thread.ofVirtual().start(() -> write(cluster.endpoints(3)));
       cluster.kill(1);
-      killHalfway(saved, cluster.endpoints(2));
-      Map<Path, FileTime> before = times(saved);
-      assertFalse(Files.exists(saved.resolve("manifest.json")));
 
-      assertEquals(0, run("backup", saved, cluster.endpoints(1, 2, 3), "--resume"), captured.err());
+      assertEquals(0, run("backup", saved, cluster.endpoints(1, 2, 3)), captured.err());
       writer.interrupt();
       writer.join();
-      for (Map.Entry<Path, FileTime> file : before.entrySet()) {
-        assertEquals(file.getValue(), Files.getLastModifiedTime(file.getKey()), "done only once");
-      }
     }
-    try (RunningCluster cluster = RunningCluster.start(3, home("second"), PARTITIONS, REPEATS)) {
+    try (RunningCluster cluster =
+        RunningCluster.start(3, home("second"), PARTITIONS, REPEATS, AWAIT)) {
       String all = cluster.endpoints(1, 2, 3);
-      assertEquals(0, run("restore", saved, all, "--verify", "--json"), captured.err());
+      assertClosed(cluster, 1);
+      Path other = folder.resolve("other");
+      ForeignBackup.write(other, "local", List.of("of another backup", "and one more"), 0);
+      assertEquals(0, run("restore", other, all), captured.err());
+      Files.delete(other.resolve("1.records.gz"));
+      assertEquals(1, run("restore", other, all, "--open"), captured.err());
+      cluster.kill(2);
+      cluster.restart(2);
+      cluster.type("await-stable --wait 600");
+      assertClosed(cluster, 2);
+
+      assertEquals(0, run("restore", saved, all, "--open", "--json"), captured.err());
       JsonNode told = new ObjectMapper().readTree(captured.out());
       assertTrue(told.path("equal").asInt() >= RECORDS, captured.out());
       assertEquals(0, told.path("missing").asInt() + told.path("different").asInt());
+      assertEquals(2, told.path("deleted").asInt(), "the keys of the other backup");
+      String view = cluster.type("cluster --json");
+      assertTrue(
+          view.contains("\"opened\"") && view.contains(told.path("replaces").asText()), view);
+      cluster.type("put newer value");
+      assertEquals(0, run("restore", saved, all, "--open"), captured.err());
+      assertEquals("value", cluster.type("get newer"));
       assertEquals(0, run("load", records, all, "--verify-only"), captured.out());
       assertEquals(1, Retrying.run(captured, "get", "deleted before", "-e", cluster.endpoints(1)));
     }
+  }
+
+  private void assertClosed(RunningCluster cluster, int node) throws IOException {
+    String url = cluster.endpoints(node);
+    for (String path : List.of("kv/key", "kv?prefix=", "kv?count=true", "watch?prefix=a")) {
+      RestAssured.get(url + "/v1/" + path)
+          .then()
+          .statusCode(503)
+          .body("detail", containsString(WAITS));
+    }
+    for (String path : List.of("kv:batch", "kv:transaction", "snapshots", "kv/key")) {
+      RestAssured.given()
+          .contentType("application/x-ndjson")
+          .body(
+              path.contains(":")
+                  ? "{\"method\":\"GET\",\"key\":\"a\"}".getBytes(StandardCharsets.UTF_8)
+                  : new byte[0])
+          .urlEncodingEnabled(false)
+          .post(url + "/v1/" + path)
+          .then()
+          .body("detail", containsString(WAITS));
+    }
+    try (var redis = new RawResp(cluster.respPort(node))) {
+      for (String command :
+          List.of(
+              "GET a",
+              "SET a 1",
+              "MGET a b",
+              "INCR a",
+              "DBSIZE",
+              "SCAN 0",
+              "KEYS *",
+              "FLUSHALL",
+              "BLPOP a 1",
+              "PUBLISH a b",
+              "SUBSCRIBE a",
+              "PING")) {
+        String reply = redis.ask(command);
+        assertTrue(reply.contains(WAITS), command + ": " + reply);
+      }
+    }
+    RestAssured.get(url + "/q/health/ready").then().statusCode(200).body(containsString(WAITS));
+    RestAssured.get(url + "/v1/cluster").then().body("summary.message", containsString(WAITS));
+    assertEquals(1, run("backup", folder.resolve("empty"), url));
+    assertTrue(captured.err().contains(WAITS), captured.err());
   }
 
   /// An option with which a write is done once and has one outcome, however often it is repeated.
@@ -105,40 +165,7 @@ class BackupIT {
     assertEquals(1, backup.waitFor(), () -> "full disk");
     String told = Files.readString(err);
     assertTrue(told.startsWith("trefoil: " + full) && told.lines().count() == 1, told);
-    assertFalse(Files.exists(full.resolve("manifest.json")));
-    try (Stream<Path> left = Files.list(full)) {
-      assertEquals(0, left.filter(file -> file.toString().endsWith(".part")).count());
-    }
-  }
-
-  private void killHalfway(Path saved, String endpoint) throws IOException {
-    Process backup =
-        Packaged.start(
-            folder.resolve("backup.out"),
-            folder.resolve("backup.err"),
-            List.of("backup", saved.toString(), "-e", endpoint, "--clients", "1"));
-    try {
-      Awaitility.await()
-          .pollInterval(Duration.ofMillis(10))
-          .atMost(WaitLimit.MAX_WAIT)
-          .until(() -> !backup.isAlive() || times(saved).size() >= 2);
-      assertTrue(backup.isAlive(), () -> "it ended before it was killed");
-    } finally {
-      backup.destroyForcibly();
-      backup.onExit().join();
-    }
-  }
-
-  private static Map<Path, FileTime> times(Path saved) throws IOException {
-    Map<Path, FileTime> times = new LinkedHashMap<>();
-    if (Files.exists(saved)) {
-      try (Stream<Path> files = Files.list(saved)) {
-        for (Path file : files.filter(f -> f.toString().endsWith(".records")).toList()) {
-          times.put(file, Files.getLastModifiedTime(file));
-        }
-      }
-    }
-    return times;
+    assertTrue(Folders.isEmpty(full));
   }
 
   /// Writes other keys until the thread is interrupted.

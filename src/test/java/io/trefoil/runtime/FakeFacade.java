@@ -2,6 +2,7 @@ package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
@@ -91,6 +92,7 @@ public class FakeFacade extends NodeFacade {
   private RingView ring = RingView.NONE;
   private Optional<PreviewView> preview = Optional.empty();
   private boolean draining;
+  private Optional<RestoreState> restoreState = Optional.of(RestoreState.NONE);
   private boolean hanging;
   private CompletableFuture<KeyView> unanswered = new CompletableFuture<>();
   private KeysView keys = KeysView.failed(0, Outcome.Reason.NotReady.NO_MAP);
@@ -118,6 +120,7 @@ public class FakeFacade extends NodeFacade {
     keys = KeysView.failed(0, Outcome.Reason.NotReady.NO_MAP);
     preview = Optional.empty();
     draining = false;
+    restoreState = Optional.of(RestoreState.NONE);
     hanging = false;
     timeOut();
     readiness = new Readiness(true, "The node is ready.", Map.of("epoch", 7L));
@@ -163,6 +166,16 @@ public class FakeFacade extends NodeFacade {
   /// Sets whether the node is ready.
   public synchronized void show(Readiness now) {
     readiness = now;
+  }
+
+  /// Sets whether the cluster is closed; null for a node without a map.
+  public synchronized void showRestoreState(RestoreState state) {
+    restoreState = Optional.ofNullable(state);
+  }
+
+  @Override
+  public synchronized Optional<RestoreState> restoreState() {
+    return restoreState;
   }
 
   /// Sets the view of the ring.
@@ -359,6 +372,11 @@ public class FakeFacade extends NodeFacade {
   @Override
   public Uni<CommandResult> setReplication(int replicas, long millis) {
     return command("replication " + replicas + " " + millis);
+  }
+
+  @Override
+  public Uni<CommandResult> open(long replaces, long millis) {
+    return command("open " + Long.toHexString(replaces));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
@@ -25,7 +26,7 @@ public final class ScriptedFacades {
   /// A facade that leaves groups of operations to a script.
   public static NodeFacade executing(
       Vertx vertx, Function<List<Request>, Uni<List<Outcome>>> script) {
-    return new NodeFacade(vertx, new NodeStatus()) {
+    return new NodeFacade(vertx, open()) {
       @Override
       public Uni<List<Outcome>> executeAll(List<Request> requests, Source source) {
         return script.apply(requests);
@@ -37,7 +38,7 @@ public final class ScriptedFacades {
   /// Operations are not done, and a listing has an empty page after which more keys follow.
   public static NodeFacade waiting(Vertx vertx, Consumer<Runnable> calls) {
     Outcome notDone = new Outcome.NotDone(new Outcome.Reason.Overloaded());
-    return new NodeFacade(vertx, new NodeStatus()) {
+    return new NodeFacade(vertx, open()) {
       @Override
       public Uni<Outcome> execute(Request request, Source source) {
         return later(notDone);
@@ -73,7 +74,7 @@ public final class ScriptedFacades {
   /// A facade that leaves listings and each operation to scripts.
   public static NodeFacade listing(
       Vertx vertx, Function<Selection.ByKey, KeysView> pages, Function<Request, Outcome> script) {
-    return new NodeFacade(vertx, new NodeStatus()) {
+    return new NodeFacade(vertx, open()) {
       @Override
       public Uni<KeysView> keys(
           KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
@@ -90,5 +91,11 @@ public final class ScriptedFacades {
         return Uni.createFrom().item(requests.stream().map(script).toList());
       }
     };
+  }
+
+  private static NodeStatus open() {
+    var status = new NodeStatus();
+    status.setCluster("0000000000000001", RestoreState.NONE);
+    return status;
   }
 }

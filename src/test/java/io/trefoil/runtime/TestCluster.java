@@ -189,6 +189,7 @@ public final class TestCluster implements AutoCloseable {
             ClusterMap.DEFAULT_REPLICATION,
             32,
             ClusterVersion.NEWEST,
+            false,
             AdmissionSettings.DEFAULT,
             Duration.ofMinutes(1),
             RegisterMemory.DEFAULT,

@@ -548,7 +548,8 @@ public final class RandomMessages {
               values.some(5, values::address),
               values.mapBallot(),
               values.maybe(values::map),
-              values.clusterVersion());
+              values.clusterVersion(),
+              values.bits() < 0);
       case MapMessage.GenesisPromised _ ->
           new MapMessage.GenesisOutbid(values.mapBallot(), values.mapBallot());
       case MapMessage.GenesisOutbid _ ->
@@ -597,6 +598,8 @@ public final class RandomMessages {
               values.count(1), values.text(99), values.bits(), values.bits() < 0);
       case MapMessage.MayStop _ -> new MapMessage.Replicate(values.count(1), 5, values.bits());
       case MapMessage.Replicate _ ->
+          new MapMessage.Open(values.count(1), values.bits(), values.bits());
+      case MapMessage.Open _ ->
           new MapMessage.Survey(values.count(1), values.partitionOrNone(), values.bits() < 0);
       case MapMessage.Survey _ ->
           new MapMessage.Surveyed(

@@ -7,6 +7,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.StoreProgress;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
@@ -349,7 +350,8 @@ public final class RandomValues {
         voters(ids, 5),
         sets,
         oneOf(0L, epoch),
-        clusterVersion());
+        clusterVersion(),
+        oneOf(RestoreState.NONE, RestoreState.CLOSED, RestoreState.CLOSED.opened(bits())));
   }
 
   /// A cluster version that this build supports.
@@ -377,7 +379,8 @@ public final class RandomValues {
         map.council(),
         changed,
         oneOf(0L, base),
-        map.version());
+        map.version(),
+        map.restoreState());
   }
 
   private ReplicaSet replicaSet(List<NodeId> ids, long epoch) {

@@ -22,11 +22,13 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Admin commands about members, replicas and the council. Every node takes them.
+/// Admin commands about members, replicas, the council, and the opening of a cluster. Every node
+/// takes them.
 @Singleton
 @Path(ClusterResource.ROOT)
 public class OperatorResource {
@@ -36,6 +38,7 @@ public class OperatorResource {
 
   private static final String GIVE_UP = "giveUp";
   private static final String REPLICATION = "replication";
+  private static final String REPLACES = "replaces";
 
   private final NodeFacade node;
   private final KeyService service;
@@ -96,21 +99,53 @@ public class OperatorResource {
   public Uni<Response> replicate(@Context RoutingContext http) {
     return JsonBody.read(http, service, List.of(REPLICATION))
         .map(OperatorResource::replicas)
-        .chain(replicas -> setReplication(replicas, http))
-        .map(_ -> Response.noContent().build());
+        .chain(
+            replicas ->
+                carryOut(
+                    REPLICATION,
+                    "keep " + replicas + " replicas of each key",
+                    node.setReplication(replicas, MemberCommand.DEFAULT_MILLIS),
+                    ProblemKind.REPLICATION_REFUSED,
+                    http));
   }
 
-  private Uni<CommandResult> setReplication(int replicas, RoutingContext http) {
-    String wish = "keep " + replicas + " replicas of each key";
-    var request =
-        new AdminCommand("replication", Optional.empty(), wish, Callers.of(http).publicName());
+  /// Lets a cluster that waits for its restore serve clients.
+  @POST
+  @Path("open")
+  public Uni<Response> open(@Context RoutingContext http) {
+    return JsonBody.read(http, service, List.of(REPLACES))
+        .map(body -> body.optionalText(REPLACES))
+        .chain(
+            id ->
+                carryOut(
+                    "open",
+                    "open the cluster" + id.map(" in place of cluster "::concat).orElse(""),
+                    node.open(
+                        id.map(OperatorResource::clusterId).orElse(0L),
+                        MemberCommand.DEFAULT_MILLIS),
+                    ProblemKind.OPEN_REFUSED,
+                    http));
+  }
+
+  private static long clusterId(String text) {
+    if (!text.matches("\\p{XDigit}{16}") || text.matches("0+")) {
+      throw ProblemException.badRequest(
+          "The field '" + REPLACES + "' must be the id of a cluster: 16 hexadecimal digits.");
+    }
+    return HexFormat.fromHexDigitsToLong(text);
+  }
+
+  /// Carries out an admin command about the whole cluster.
+  private Uni<Response> carryOut(
+      String name,
+      String wish,
+      Uni<CommandResult> command,
+      ProblemKind refused,
+      RoutingContext http) {
+    var request = new AdminCommand(name, Optional.empty(), wish, Callers.of(http).publicName());
     return log.audit(
-        Callers.of(http),
-        wish,
-        () ->
-            requireDone(
-                node.noted(request, node.setReplication(replicas, MemberCommand.DEFAULT_MILLIS)),
-                ProblemKind.REPLICATION_REFUSED));
+            Callers.of(http), wish, () -> requireDone(node.noted(request, command), refused))
+        .map(_ -> Response.noContent().build());
   }
 
   private static int replicas(JsonBody body) {

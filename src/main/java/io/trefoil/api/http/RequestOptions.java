@@ -37,7 +37,8 @@ public record RequestOptions(
   /// The header with the id of the cluster that the request is meant for.
   public static final AsciiString CLUSTER = AsciiString.cached("Trefoil-Cluster");
 
-  private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL, CLUSTER);
+  private static final AsciiString RESTORE = AsciiString.cached("Trefoil-Restore");
+  private static final List<AsciiString> KNOWN = List.of(ACK, TIMEOUT, TTL, CLUSTER, RESTORE);
   private static final String PREFIX = "trefoil-";
   private static final long BATCH_TIMEOUT_MILLIS = 8_000;
 
@@ -92,6 +93,17 @@ public record RequestOptions(
   /// Whether a request has the header `Trefoil-Timeout`.
   public static boolean namesTimeout(MultiMap headers) {
     return headers.contains(TIMEOUT);
+  }
+
+  /// Whether a request is part of the restore of a closed cluster: `Trefoil-Restore: true`.
+  ///
+  /// @throws ProblemException if the header has another value
+  public static boolean isRestore(MultiMap headers) {
+    String value = headers.get(RESTORE);
+    if (value != null && !value.equals("true")) {
+      throw ProblemException.badRequest("The header " + RESTORE + " can only be 'true'.");
+    }
+    return value != null;
   }
 
   /// A request for an operation with these options.

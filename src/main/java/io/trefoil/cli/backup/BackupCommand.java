@@ -1,38 +1,41 @@
 package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.backup.file.BackupFolder;
-import io.trefoil.cli.backup.file.DamagedBackupException;
-import io.trefoil.cli.backup.file.Manifest;
-import io.trefoil.cli.backup.file.NewerFormatException;
+import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.BackupTarget;
+import io.trefoil.cli.backup.file.Backups;
+import io.trefoil.cli.backup.file.Retention;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trefoil backup`: saves the keys of a running cluster in a folder.
+/// `trefoil backup`: saves the keys of a running cluster in a folder or in S3.
 @Command(
     name = "backup",
-    header = "Save the keys of a running cluster in a folder.",
+    header = "Save the keys of a running cluster in a folder or in S3.",
     description =
         "The backup is a snapshot of one instant, so it never holds half a transaction. If a node"
-            + " fails meanwhile, it may start over. Each backup needs a folder of its own: a"
-            + " finished backup is never changed.",
+            + " fails meanwhile, it may start over. Each run makes a new folder in TARGET. For S3,"
+            + " set AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION, and for a server other"
+            + " than Amazon's also AWS_ENDPOINT_URL_S3.",
     footer = {
-      "  trefoil backup /backups/monday",
-      "  trefoil backup /backups/monday -e localhost:8080,localhost:8081 --clients 16",
+      "  trefoil backup s3://vault/shop --keep 24 --keep-days 7",
+      "  trefoil backup /backups/shop -e localhost:8080,localhost:8081 --clients 16",
       "  trefoil backup /backups/orders --prefix orders/",
-      "  trefoil restore /backups/monday --check     # is it complete?"
+      "  trefoil restore s3://vault/shop --list"
     })
 public final class BackupCommand extends ResultCommand {
 
@@ -43,63 +46,76 @@ public final class BackupCommand extends ResultCommand {
   @Mixin private CopyOptions options;
 
   @Parameters(
-      paramLabel = "DIR",
-      description = "The folder for the backup. It is created if it does not exist.")
-  private Path directory;
+      paramLabel = "TARGET",
+      description = "s3://BUCKET/PATH, or a folder, which is created if it does not exist.")
+  private String address;
 
   @Option(
-      names = "--resume",
+      names = "--keep",
+      paramLabel = "N",
       description =
-          "Continue the backup in the folder if the cluster still has its snapshot, which lasts"
-              + " five minutes; else start over. If it is finished, do nothing, and succeed.")
-  private boolean resume;
+          "After a success, keep the newest N backups of this cluster and prefix, and delete the"
+              + " older ones. Default: keep all.")
+  private Integer keep;
+
+  @Option(
+      names = "--keep-days",
+      paramLabel = "N",
+      description =
+          "The same, but keep the last backup of each of the newest N days (UTC) that have one. With --keep, a backup stays if either option keeps it.")
+  private Integer keepDays;
 
   @Override
   protected void run() throws InterruptedException {
     int clients = options.clients();
-    String prefix = options.prefix();
-    try (BackupFolder folder = BackupFolder.open(directory);
+    Optional<Retention> retention = retention();
+    try (BackupTarget target = options.target(address);
         Trefoil client = nodes.bulk(options.retryTimeout())) {
-      ClusterRecords cluster = options.cluster(client);
-      Optional<Manifest> before = folder.finished(cluster.state().origin(), prefix);
-      if (before.isPresent() && !resume) {
-        throw new CommandFailedException(
-            ExitCode.REFUSED,
-            alreadyThere(before.get()) + " For a new backup, name another folder.");
+      var backups = new Backups(target);
+      backups.requireUsable();
+      Backup backup = save(target, new ClusterRecords(client), clients);
+      if (retention.isPresent()) {
+        prune(backups, backup, retention.get());
       }
-      print(
-          before.isPresent() ? before.get() : createBackup(folder, cluster, clients),
-          before.isPresent());
-    } catch (DamagedBackupException | NewerFormatException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
+      ObjectNode json = backup.manifest().json().put("folder", backup.address());
+      json.remove("files");
+      printResult(json, "saved " + backup.manifest().description() + "\nin " + backup.address());
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(directory, e));
+      throw new CommandFailedException(
+          ExitCode.REFUSED, FileErrors.message(e) + ". No backup was made.");
     }
   }
 
-  private Manifest createBackup(BackupFolder folder, ClusterRecords cluster, int clients)
+  private Optional<Retention> retention() {
+    var retention =
+        new Retention(Objects.requireNonNullElse(keep, 1), Objects.requireNonNullElse(keepDays, 0));
+    OptionCheck.atLeast("--keep", retention.newest(), 1);
+    OptionCheck.atLeast("--keep-days", retention.days(), keep == null && keepDays != null ? 1 : 0);
+    return Optional.of(retention).filter(_ -> keep != null || keepDays != null);
+  }
+
+  private Backup save(BackupTarget target, ClusterRecords cluster, int clients)
       throws IOException, InterruptedException {
-    Optional<BackupFolder.Start> unfinished =
-        folder.unfinished(cluster.state().origin(), options.prefix());
-    cluster.announce("backup", options.prefix());
-    if (!resume) {
-      unfinished.ifPresent(before -> cluster.free(before.snapshot()));
+    String prefix = options.prefix();
+    ClusterRecords.ClusterState state = cluster.state();
+    if (state.phase() == RestoreState.Phase.CLOSED) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED, "the cluster waits for its restore, so it cannot be backed up");
     }
+    cluster.announce("backup", prefix);
     for (int attempt = 0; attempt < MAX_SNAPSHOTS; attempt++) {
-      boolean continues = attempt == 0 && resume && unfinished.isPresent();
-      BackupFolder.Start start = continues ? unfinished.get() : begin(folder, cluster);
-      Optional<Manifest> manifest = save(folder, cluster, start, clients);
-      cluster.free(start.snapshot());
-      if (manifest.isPresent()) {
-        return manifest.get();
+      ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(prefix);
+      try (Progress progress =
+          Progress.of(console, "Saving", state.origin().partitions()).logged()) {
+        return new BackupRun(cluster, snapshot, clients, progress).run(target, state);
+      } catch (ClusterRecords.SnapshotGoneException _) {
+        console.message(
+            "the cluster no longer has the snapshot of "
+                + snapshot.time()
+                + ", so the backup must start over");
+      } finally {
+        cluster.free(snapshot.id());
       }
-      console
-          .err()
-          .println(
-              "The cluster no longer has the snapshot of "
-                  + start.at()
-                  + ", so the backup must start over.");
-      console.err().flush();
     }
     throw new CommandFailedException(
         ExitCode.NOT_DONE,
@@ -107,38 +123,15 @@ public final class BackupCommand extends ResultCommand {
             + " snapshots were lost. Run the backup again when no nodes fail or restart.");
   }
 
-  private BackupFolder.Start begin(BackupFolder folder, ClusterRecords cluster) throws IOException {
-    ClusterRecords.ClusterState state = cluster.state();
-    ClusterRecords.Snapshot snapshot = cluster.takeSnapshot();
-    var start =
-        new BackupFolder.Start(
-            state.origin(), options.prefix(), state.epoch(), snapshot.time(), snapshot.id());
-    folder.begin(start);
-    return start;
-  }
-
-  /// Empty if the snapshot is lost. After any other failure the snapshot stays, for `--resume`.
-  private Optional<Manifest> save(
-      BackupFolder folder, ClusterRecords cluster, BackupFolder.Start start, int clients)
-      throws IOException, InterruptedException {
-    try (Progress progress = Progress.of(console, "Saving", start.origin().partitions())) {
-      return Optional.of(
-          new BackupRun(folder, cluster, start, clients, new CopyProgress(progress)).run());
-    } catch (ClusterRecords.SnapshotGoneException _) {
-      return Optional.empty();
+  private void prune(Backups backups, Backup latest, Retention retention) {
+    try {
+      backups.prune(
+          latest.manifest(), retention, folder -> console.message("Deleted the backup " + folder));
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "the backup %s is complete, but older ones could not be deleted: %s"
+              .formatted(latest.address(), FileErrors.message(e)));
     }
-  }
-
-  private void print(Manifest manifest, boolean before) {
-
-    ObjectNode json = manifest.json();
-    json.remove("files");
-    json.put("folder", directory.toString()).put("before", before);
-    printResult(json, before ? alreadyThere(manifest) : "saved " + manifest.description());
-  }
-
-  private String alreadyThere(Manifest manifest) {
-    return "%s already holds a finished backup: %s. Nothing was done."
-        .formatted(directory, manifest.description());
   }
 }

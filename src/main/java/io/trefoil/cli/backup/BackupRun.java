@@ -1,107 +1,70 @@
 package io.trefoil.cli.backup;
 
-import io.trefoil.cli.backup.file.BackupFolder;
-import io.trefoil.cli.backup.file.FileSummary;
-import io.trefoil.cli.backup.file.Manifest;
-import io.trefoil.cli.backup.file.PartitionRange;
-import io.trefoil.cli.backup.file.RecordsWriter;
+import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.BackupTarget;
+import io.trefoil.cli.backup.file.BackupWriter;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.Workers;
-import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.Progress;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Saves one snapshot of a running cluster.
 final class BackupRun {
 
-  private final BackupFolder folder;
+  /// How many partitions one reader takes at a time.
+  private static final int PARTITIONS = 64;
+
   private final ClusterRecords cluster;
-  private final BackupFolder.Start start;
-  private final int clients;
-  private final Workers workers;
-  private final CopyProgress progress;
-  private final Map<PartitionRange, FileSummary> saved = new ConcurrentHashMap<>();
+  private final ClusterRecords.Snapshot snapshot;
+  private final Workers readers;
+  private final Progress progress;
+  private final AtomicLong records = new AtomicLong();
+  private final AtomicLong bytes = new AtomicLong();
 
   /// @param clients the number of simultaneous requests
+  /// @param progress counts partitions
   BackupRun(
-      BackupFolder folder,
-      ClusterRecords cluster,
-      BackupFolder.Start start,
-      int clients,
-      CopyProgress progress) {
-    this.folder = folder;
+      ClusterRecords cluster, ClusterRecords.Snapshot snapshot, int clients, Progress progress) {
     this.cluster = cluster;
-    this.start = start;
-    this.clients = clients;
-    this.workers = new Workers(clients);
+    this.snapshot = snapshot;
+    this.readers = new Workers(clients);
     this.progress = progress;
+    progress.note(() -> "%,d records, %,d KiB".formatted(records.get(), bytes.get() >> 10));
   }
 
-  /// Writes the files that the folder lacks, and then the manifest.
+  /// Writes the backup. If that fails, it tries to delete what it has written.
   ///
-  /// @throws ClusterRecords.SnapshotGoneException if the snapshot ends before that
-  /// @throws IOException if a file cannot be read or written
+  /// @param first the state of the cluster before the snapshot
+  /// @throws ClusterRecords.SnapshotGoneException if the snapshot ends too early
+  /// @throws IOException if a file cannot be written
   /// @throws CommandFailedException if the cluster does not answer
-  Manifest run() throws IOException, InterruptedException {
-    List<PartitionRange> files = PartitionRange.of(start.origin().partitions(), start.prefix());
-    for (PartitionRange file : files) {
-      workers.submit(() -> saved.put(file, save(file)));
-    }
-    workers.finish();
-    ClusterRecords.ClusterState last = cluster.state();
-    if (!last.origin().equals(start.origin())) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED, "the endpoints belong to different clusters");
-    }
-    var manifest =
-        new Manifest(
-            start.origin(),
-            start.prefix(),
-            start.epoch(),
-            last.epoch(),
-            start.at(),
-            Instant.now().toString(),
-            files.stream().map(saved::get).toList());
-    folder.finish(manifest);
-    return manifest;
-  }
-
-  /// A backup has either many files of one piece each, or one file of many pieces.
-  private FileSummary save(PartitionRange file) throws IOException, InterruptedException {
-    Optional<FileSummary> before = folder.saved(file, start.origin());
-    if (before.isPresent()) {
-      progress.partitions(file.to() - file.from());
-      return before.get();
-    }
-    try (RecordsWriter writer = RecordsWriter.create(folder.file(file), start.origin(), file)) {
-      var readers = new Workers(clients);
-      for (PartitionRange piece : file.pieces()) {
-        readers.submit(() -> copy(piece, writer));
+  Backup run(BackupTarget target, ClusterRecords.ClusterState first)
+      throws IOException, InterruptedException {
+    try (var writer = new BackupWriter(target, first.origin(), snapshot.time())) {
+      int partitions = first.origin().partitions();
+      for (int next = 0; next < partitions; next += PARTITIONS) {
+        int from = next;
+        readers.submit(() -> copy(from, Math.min(partitions, from + PARTITIONS), writer));
       }
       readers.finish();
-      return writer.finish();
+      return writer.finish(snapshot.prefix(), first.epoch(), cluster.state().epoch());
     }
   }
 
-  private void copy(PartitionRange piece, RecordsWriter writer) throws IOException {
+  private void copy(int from, int to, BackupWriter writer)
+      throws IOException, InterruptedException {
     Optional<String> position = Optional.empty();
     do {
-      if (workers.haveFailed()) {
-        throw new CancellationException("another file has failed");
-      }
-      ClusterRecords.Page page = cluster.read(start, piece, position);
+      ClusterRecords.Page page = cluster.read(snapshot, from, to, position);
       for (SavedRecord record : page.records()) {
         writer.add(record);
-        progress.record(record.bytes());
+        records.incrementAndGet();
+        bytes.addAndGet(record.bytes());
       }
       position = page.next();
-    } while (position.isPresent());
-    progress.partitions(piece.to() - piece.from());
+    } while (position.isPresent() && !readers.haveFailed());
+    progress.step(to - from);
   }
 }

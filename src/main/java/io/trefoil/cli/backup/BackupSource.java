@@ -1,33 +1,43 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.backup.file.RecordsReader;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordSource;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/// One file of a backup, as a source of records. A backup has each key once, so this source, unlike
-/// those for text, does not remember keys: its memory does not grow with the file.
+/// A backup as a source of records. A backup has each key once, so this source, unlike those for
+/// text, does not remember keys: its memory does not grow with the backup.
 final class BackupSource implements RecordSource {
 
-  private final RecordsReader reader;
+  private final Backup backup;
+  private final Iterator<FileSummary> files;
   private final LongConsumer consumed;
+  private Optional<RecordsReader> reader = Optional.empty();
   private long number;
 
-  /// @param reader is closed with this source
   /// @param consumed takes the bytes of key and value of each record that is read
-  BackupSource(RecordsReader reader, LongConsumer consumed) {
-    this.reader = reader;
+  BackupSource(Backup backup, LongConsumer consumed) {
+    this.backup = backup;
+    this.files = backup.manifest().files().iterator();
     this.consumed = consumed;
   }
 
   @Override
   public Optional<RecordLine> next() throws IOException {
-    Optional<SavedRecord> next = reader.next();
+    Optional<SavedRecord> next = reader.isPresent() ? reader.get().next() : Optional.empty();
+    while (next.isEmpty() && files.hasNext()) {
+      close();
+      reader = Optional.of(backup.open(files.next()));
+      next = reader.get().next();
+    }
     next.ifPresent(saved -> consumed.accept(saved.bytes()));
     return next.map(saved -> entry(++number, saved));
   }
@@ -43,6 +53,9 @@ final class BackupSource implements RecordSource {
 
   @Override
   public void close() throws IOException {
-    reader.close();
+    if (reader.isPresent()) {
+      reader.get().close();
+      reader = Optional.empty();
+    }
   }
 }

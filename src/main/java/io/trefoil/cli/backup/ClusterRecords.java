@@ -1,11 +1,12 @@
 package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.trefoil.cli.backup.file.BackupFolder;
-import io.trefoil.cli.backup.file.PartitionRange;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.Failures;
+import io.trefoil.cli.cluster.OpenCommand;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
@@ -17,18 +18,15 @@ import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.Transport;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.SnapshotRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Reads the identity and the snapshots of a running cluster. The client retries a failed request
 /// until its retry timeout; then a method throws a [CommandFailedException]. Safe for many threads.
@@ -42,8 +40,8 @@ public final class ClusterRecords {
 
   /// A snapshot of the cluster.
   ///
-  /// @param time its instant, as ISO 8601
-  record Snapshot(String id, String time) {}
+  /// @param prefix only the keys that begin with this text are read
+  record Snapshot(String id, Instant time, String prefix) {}
 
   /// One page of a snapshot.
   ///
@@ -56,36 +54,14 @@ public final class ClusterRecords {
     private static final long serialVersionUID = 1L;
   }
 
-  /// The cluster's identity and its epoch.
+  /// The cluster's identity, its epoch, and whether it waits for its restore.
   ///
   /// @param epoch the epoch of the cluster map
-  record ClusterState(SourceCluster origin, long epoch) {}
+  record ClusterState(SourceCluster origin, long epoch, RestoreState.Phase phase) {}
 
   /// The records of the cluster that a client is connected to.
   public ClusterRecords(Trefoil client) {
     this.client = client.unwrap(Transport.class);
-  }
-
-  /// Checks that the nodes belong to one cluster, as far as they answer soon. A frozen node must
-  /// not hold up the command.
-  ///
-  /// @throws CommandFailedException if they belong to several
-  void requireOneCluster() {
-    Map<String, URI> clusters = new LinkedHashMap<>();
-    for (URI endpoint : client.endpoints()) {
-      if (client.withTimeout(NODE_TIME).send(endpoint, HttpCall.get(CLUSTER))
-              instanceof Answer.Done view
-          && view.json().hasNonNull("id")) {
-        clusters.putIfAbsent(view.json().path("id").asText(), endpoint);
-      }
-    }
-    if (clusters.size() > 1) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED,
-          "these nodes belong to different clusters: "
-              + clusters.values().stream().map(URI::toString).collect(Collectors.joining(", "))
-              + ". Nothing was done.");
-    }
   }
 
   /// The state of the cluster now.
@@ -99,8 +75,26 @@ public final class ClusterRecords {
         new SourceCluster(
             view.path("name").asText(),
             view.path("id").asText(),
-            view.path("partitions").path("total").asInt());
-    return new ClusterState(origin, view.path("epoch").asLong());
+            view.path("partitions").path("total").asInt(),
+            view.path("replaces").asText(""));
+    RestoreState.Phase phase =
+        switch (view.path("state").asText()) {
+          case "closed" -> RestoreState.Phase.CLOSED;
+          case "opened" -> RestoreState.Phase.OPENED;
+          default -> RestoreState.Phase.NEVER_CLOSED;
+        };
+    return new ClusterState(origin, view.path("epoch").asLong(), phase);
+  }
+
+  /// Opens the cluster for clients.
+  ///
+  /// @param replaces the id of the cluster whose clients should move to it
+  void open(Optional<String> replaces) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    replaces.ifPresent(id -> body.put("replaces", id));
+    done(
+        client.send(
+            HttpCall.post(OpenCommand.PATH, body.toString()).repeated(HttpCall.Repeat.ALWAYS)));
   }
 
   /// Tells the cluster's audit log of a backup or a restore, before it begins.
@@ -111,10 +105,11 @@ public final class ClusterRecords {
   }
 
   /// Takes a snapshot. If an answer is lost, the cluster frees that snapshot after a while.
-  Snapshot takeSnapshot() {
+  Snapshot takeSnapshot(String prefix) {
     HttpCall call = HttpCall.post(SNAPSHOTS, "").repeated(HttpCall.Repeat.READ);
     JsonNode json = done(client.send(call.expecting("id", "time"))).json();
-    return new Snapshot(json.path("id").asText(), json.path("time").asText());
+    return new Snapshot(
+        json.path("id").asText(), Instant.parse(json.path("time").asText()), prefix);
   }
 
   /// Tries to free a snapshot. If that fails, the cluster frees it after a while.
@@ -124,19 +119,21 @@ public final class ClusterRecords {
         .send(HttpCall.delete(SNAPSHOTS + "/" + snapshot).repeated(HttpCall.Repeat.ALWAYS));
   }
 
-  /// Reads a page of a backup's snapshot.
+  /// Reads a page of a snapshot.
   ///
+  /// @param from the first partition
+  /// @param to the number after the last partition
   /// @param position the [Page#next] of the page before; empty for the first page
-  Page read(BackupFolder.Start backup, PartitionRange range, Optional<String> position)
+  Page read(Snapshot snapshot, int from, int to, Optional<String> position)
       throws SnapshotGoneException {
     String path =
         "%s/%s?prefix=%s&to=%s&%s"
             .formatted(
                 SNAPSHOTS,
-                backup.snapshot(),
-                KeyPath.parameter(backup.prefix()),
-                range.to(),
-                position.orElse("from=" + range.from()));
+                snapshot.id(),
+                KeyPath.parameter(snapshot.prefix()),
+                to,
+                position.orElse("from=" + from));
     Answer answer = client.send(HttpCall.get(path).taking(NODE_TIME).expecting("records", "next"));
     if (answer instanceof Answer.Failed(var problem) && problem.name().equals("snapshot-gone")) {
       throw new SnapshotGoneException();
@@ -177,8 +174,11 @@ public final class ClusterRecords {
   static CommandFailedException failure(RequestProblem problem, String key) {
     ExitCode code = RecordOutcome.of(problem).exitCode();
     String prefix = key.isEmpty() ? "" : "key '" + OneLine.of(key) + "': ";
-    String advice =
-        code == ExitCode.REFUSED ? "" : " (to continue, run it again; a backup with --resume)";
+    String advice = code == ExitCode.REFUSED ? "" : " (run the command again)";
+    if (problem.name().equals("already-open")) {
+      return new CommandFailedException(
+          code, "the cluster was opened meanwhile, so this restore has stopped");
+    }
     return new CommandFailedException(code, prefix + Failures.of(problem).getMessage() + advice);
   }
 }

@@ -1,13 +1,19 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.OptionCheck;
-import io.trefoil.client.Trefoil;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /// The options that backup and restore share.
 final class CopyOptions {
+
+  /// A file needs some time even if nothing is retried.
+  private static final Duration MIN_TARGET_TIMEOUT = Duration.ofSeconds(10);
 
   @Option(
       names = "--clients",
@@ -23,7 +29,7 @@ final class CopyOptions {
       paramLabel = "SECONDS",
       defaultValue = "60",
       description =
-          "How long to retry a request that was not done. The pauses grow. Default:"
+          "How long to retry a request to the cluster or to S3. The pauses grow. Default:"
               + " ${DEFAULT-VALUE}.")
   private int retryTimeoutSeconds;
 
@@ -58,12 +64,8 @@ final class CopyOptions {
     return Duration.ofSeconds(retryTimeoutSeconds);
   }
 
-  /// The records of the cluster that a client is connected to.
-  ///
-  /// @throws CommandFailedException if the nodes belong to several clusters
-  ClusterRecords cluster(Trefoil client) {
-    ClusterRecords cluster = new ClusterRecords(client);
-    cluster.requireOneCluster();
-    return cluster;
+  /// The target with this address, which the caller closes.
+  BackupTarget target(String address) throws IOException {
+    return BackupTarget.of(address, Collections.max(List.of(retryTimeout(), MIN_TARGET_TIMEOUT)));
   }
 }

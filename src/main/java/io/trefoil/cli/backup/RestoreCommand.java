@@ -1,8 +1,10 @@
 package io.trefoil.cli.backup;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
-import io.trefoil.cli.backup.file.DamagedBackupException;
+import io.trefoil.cli.backup.file.BackupTarget;
+import io.trefoil.cli.backup.file.Backups;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
 import io.trefoil.cli.backup.file.SourceCluster;
@@ -13,19 +15,27 @@ import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.load.LoadReport;
+import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;
-import io.trefoil.cli.load.RecordPipeline;
-import io.trefoil.cli.load.RecordSteps;
+import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.http.Throttle;
-import io.trefoil.client.http.Transport;
+import io.trefoil.client.TrefoilBuilder;
+import io.trefoil.client.TrefoilException;
+import io.trefoil.core.map.protocol.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `trefoil restore`: writes the records of a backup into a running cluster.
 @Command(
@@ -33,22 +43,48 @@ import picocli.CommandLine.Parameters;
     header = "Write a backup into a running cluster.",
     description =
         "The whole backup is checked before anything is written. Keys that are not in the backup"
-            + " are not changed, nor are locks. To continue an interrupted restore, run the"
-            + " command again."
-            + " After a finished restore, the same command restores the backup once more.",
+            + " stay, unless the restore is exact. Locks are never changed. After an interruption,"
+            + " run the command again: it starts over. For S3, see 'trefoil backup --help'.",
     footer = {
-      "  trefoil restore /backups/monday --check          # only check that it is complete",
-      "  trefoil restore /backups/monday --verify         # existing values are kept",
-      "  trefoil restore /backups/monday --prefix orders/ # only these keys",
-      "  trefoil restore /backups/monday --existing overwrite -e localhost:8081"
+      "  trefoil restore s3://vault/shop --list",
+      "  trefoil restore s3://vault/shop --open              # into a new, closed cluster",
+      "  trefoil restore /backups/shop --verify              # existing values are kept",
+      "  trefoil restore /backups/shop --key orders/17 --existing overwrite",
+      "  trefoil restore /backups/shop --prefix orders/ --exact --dry-run"
     })
 public final class RestoreCommand extends ResultCommand {
+
+  /// Each option in the first column has no sensible meaning beside the others of its row.
+  private static final List<List<String>> CONFLICTS =
+      List.of(
+          List.of(
+              "--list",
+              "--check",
+              "--open",
+              "--verify",
+              "--exact",
+              "--dry-run",
+              "--key",
+              "--prefix"),
+          List.of("--check", "--open", "--verify", "--exact", "--dry-run"),
+          List.of("--open", "--key", "--prefix", "--existing"),
+          List.of("--exact", "--existing"),
+          List.of("--dry-run", "--verify"),
+          List.of("--key", "--prefix"));
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
 
-  @Parameters(paramLabel = "DIR", description = "The folder with the backup.")
-  private Path directory;
+  @Parameters(
+      paramLabel = "TARGET",
+      description = "One backup, or the folder or s3://BUCKET/PATH whose newest backup is taken.")
+  private String address;
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "Only this key. The option can be repeated.")
+  private List<String> keys = new ArrayList<>();
 
   @Option(
       names = "--existing",
@@ -60,9 +96,37 @@ public final class RestoreCommand extends ResultCommand {
   private ConflictPolicy conflictPolicy;
 
   @Option(
+      names = "--exact",
+      description =
+          "Overwrite values, and delete the keys that are not in the backup, within --prefix or"
+              + " --key. Stop the writers first. A restore into a closed cluster is always exact.")
+  private boolean exact;
+
+  @Option(names = "--yes", description = "Allow --exact in an open cluster.")
+  private boolean isConfirmed;
+
+  @Option(
+      names = "--dry-run",
+      description = "Name the keys that would be created, changed or deleted, and write nothing.")
+  private boolean isDryRun;
+
+  @Option(
       names = "--verify",
-      description = "Afterwards read every key of the backup and compare the values.")
+      description =
+          "Afterwards read every key of the backup, and name those that differ or are missing.")
   private boolean verify;
+
+  @Option(
+      names = "--open",
+      description =
+          "Restore a cluster that waits for its restore, verify it, and open it for clients. If it"
+              + " has been opened already, do nothing, and succeed.")
+  private boolean open;
+
+  @Option(
+      names = "--list",
+      description = "Only list the backups in TARGET; do not contact any node.")
+  private boolean listOnly;
 
   @Option(names = "--check", description = "Only check the backup; do not contact any node.")
   private boolean checkOnly;
@@ -72,140 +136,268 @@ public final class RestoreCommand extends ResultCommand {
       description = "Allow a restore into a cluster with a different name.")
   private boolean otherCluster;
 
-  /// How many records of the backup have the prefix.
+  @Spec private CommandSpec ownSpec;
+
+  private RestoreReport report;
+
+  /// How many records of the backup are selected.
   private long selected;
 
   @Override
   protected void run() throws InterruptedException {
-    int clients = options.clients();
-    if (checkOnly && verify) {
-      throw new CommandFailedException(ExitCode.USAGE, "--verify has no effect with --check");
+    checkOptions();
+    report = new RestoreReport(console, isJson());
+    if (open && !waitsForRestore(state())) {
+      report.finish();
+      return;
     }
-    try {
-      Backup backup = check();
-      setExitCode((checkOnly ? report(backup) : restore(backup, clients)).code());
-    } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(directory, e));
-    }
-  }
-
-  private Backup check() throws IOException {
-    try {
-      Backup backup = Backup.open(directory);
-      try (Progress progress = Progress.of(console, "Checking", backup.manifest().records())) {
-        selected = backup.check(options.prefix(), progress::step);
+    try (BackupTarget target = options.target(address)) {
+      if (listOnly) {
+        ArrayNode list = BackupList.json(new Backups(target).list());
+        printResult(list, BackupList.text(list));
+        return;
       }
-      checkPrefix(backup.manifest());
-      return backup;
+      Backup backup = new Backups(target).choose(open);
+      Selection selection = select(backup.manifest());
+      check(backup, selection);
+      if (!checkOnly) {
+        restore(backup, selection);
+      }
+      report.finish();
     } catch (NewerFormatException e) {
       throw new CommandFailedException(ExitCode.USAGE, e.getMessage() + ". Nothing was done.");
-    } catch (DamagedBackupException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, e.getMessage() + ". Nothing was written.");
+    } catch (IOException e) {
+      throw new CommandFailedException(ExitCode.REFUSED, FileErrors.message(e));
+    } catch (TrefoilException e) {
+      throw ClusterRecords.failure(e.problem(), "");
     }
   }
 
-  private void checkPrefix(Manifest manifest) {
-    String prefix = options.prefix();
-    if (!prefix.startsWith(manifest.prefix())) {
-      console.message("the backup has only the keys under '" + OneLine.of(manifest.prefix()) + "'");
-    }
-    if (selected == 0 && !prefix.isEmpty()) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED,
-          "no key of the backup begins with '" + OneLine.of(prefix) + "'. Nothing was written.");
-    }
-  }
-
-  private ExitCode report(Backup backup) {
-    Manifest manifest = backup.manifest();
-    if (isJson()) {
-      ObjectNode json = manifest.json();
-      json.remove("files");
-      console.json(json.put("selected", selected));
-    } else {
-      console.print(directory + " is complete: " + manifest.description());
-      if (!options.prefix().isEmpty()) {
-        console.print("%,d of them have the prefix".formatted(selected));
+  private void checkOptions() {
+    var given = ownSpec.commandLine().getParseResult();
+    for (List<String> row : CONFLICTS) {
+      for (String other : row.subList(1, row.size())) {
+        if (given.hasMatchedOption(row.getFirst()) && given.hasMatchedOption(other)) {
+          throw new CommandFailedException(
+              ExitCode.USAGE, other + " cannot be used with " + row.getFirst());
+        }
       }
     }
-    return ExitCode.OK;
+    var _ = options.clients();
   }
 
-  private ExitCode restore(Backup backup, int clients) throws IOException, InterruptedException {
+  private ClusterRecords.ClusterState state() {
     try (Trefoil client = nodes.bulk(options.retryTimeout())) {
-      ClusterRecords cluster = options.cluster(client);
-      SourceCluster target = cluster.state().origin();
-      requireSameName(backup.manifest().origin(), target);
-      String prefix = options.prefix();
-      // A token that is limited to the backup's prefix may restore all of that backup.
-      String saved = backup.manifest().prefix();
-      cluster.announce("restore", saved.startsWith(prefix) ? saved : prefix);
-      Throttle throttle = new Throttle(clients, Transport.MAX_OPERATIONS);
-      var settings =
-          new RecordPipeline.Settings(
-              throttle, entry -> entry.key().text().startsWith(prefix), false);
-      RecordSteps steps = new RecordSteps(client.unwrap(Transport.class), throttle, false);
-      return restore(new RestoreRun(console, backup, settings, steps), target);
+      return new ClusterRecords(client).state();
     }
   }
 
-  private void requireSameName(SourceCluster origin, SourceCluster target) {
+  /// False if `--open` has nothing left to do.
+  private boolean waitsForRestore(ClusterRecords.ClusterState state) {
+    if (state.phase() == Phase.NEVER_CLOSED) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "this cluster does not wait for a restore: it was founded without trefoil.cluster.await-restore."
+              + " Found a new one with that setting, or leave --open out. Nothing was done.");
+    }
+    if (state.phase() == Phase.OPENED) {
+      report.add(
+          "the cluster has been opened already; nothing was done",
+          json -> json.put("opened", false));
+    }
+    return state.phase() == Phase.CLOSED;
+  }
+
+  private Selection select(Manifest manifest) {
+    if (open && !manifest.prefix().isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED,
+          "--open needs a backup of all keys, but this one has only those under '%s'. Nothing was done."
+              .formatted(OneLine.of(manifest.prefix())));
+    }
+    Selection selection = Selection.of(options.prefix(), keys, manifest.prefix());
+    if (keys.isEmpty() && !selection.prefix().equals(options.prefix())) {
+      console.message("the backup has only the keys under '" + OneLine.of(manifest.prefix()) + "'");
+    }
+    return selection;
+  }
+
+  /// Reads the whole backup, and counts the selected records. A key or a prefix that is not in it
+  /// is probably a typing error, unless the user wants it deleted.
+  private void check(Backup backup, Selection selection) {
+    Manifest manifest = backup.manifest();
+    Set<String> absent = new TreeSet<>(keys);
+    try (Progress progress = Progress.of(console, "Checking", manifest.records()).logged()) {
+      backup.forEach(
+          record -> {
+            progress.step(1);
+            selected += selection.contains(record.key().text()) ? 1 : 0;
+            absent.remove(record.key().text());
+          });
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED, FileErrors.message(e) + ". Nothing was written.");
+    }
+    if (!exact && (!absent.isEmpty() || selected == 0 && !options.prefix().isEmpty())) {
+      String lack =
+          absent.isEmpty()
+              ? "no key of the backup begins with '" + OneLine.of(options.prefix())
+              : "the backup has no key '" + OneLine.of(String.join("', '", absent));
+      throw new CommandFailedException(ExitCode.REFUSED, lack + "'. Nothing was written.");
+    }
+    String found = backup.address() + " is complete: " + manifest.description();
+    if (checkOnly) {
+      ObjectNode fields =
+          manifest
+              .json()
+              .put("selected", selected)
+              .put("folder", backup.address())
+              .without("files");
+      report.add(
+          found
+              + (selected == manifest.records()
+                  ? ""
+                  : "\n%,d of them are selected".formatted(selected)),
+          json -> json.setAll(fields));
+    } else {
+      console.message(found);
+    }
+  }
+
+  private void restore(Backup backup, Selection selection)
+      throws IOException, InterruptedException {
+    ClusterRecords.ClusterState state = state();
+    if (open && !waitsForRestore(state)) {
+      return;
+    }
+    boolean isClosed = state.phase() == Phase.CLOSED;
+    requireAllowed(backup.manifest().origin(), state.origin(), isClosed);
+    exact |= isClosed;
+    conflictPolicy = exact ? ConflictPolicy.OVERWRITE : conflictPolicy;
+    TrefoilBuilder builder = nodes.bulkBuilder(options.retryTimeout());
+    try (Trefoil client =
+        (isClosed ? builder.header("Trefoil-Restore", "true") : builder).build()) {
+      var cluster = new ClusterRecords(client);
+      var run = new RestoreRun(console, backup, selection, client, options.clients());
+      if (isDryRun) {
+        preview(run);
+        return;
+      }
+      selection.prefixes().forEach(prefix -> cluster.announce("restore", prefix));
+      write(run);
+      if ((verify || open) && !verify(run)) {
+        setExitCode(ExitCode.REFUSED.code());
+      } else if (open) {
+        open(cluster, backup.manifest().origin(), state.origin());
+        return;
+      }
+      if (isClosed) {
+        console.message(
+            nodes.addedTo("the cluster is still closed; 'trefoil open' opens it as it is"));
+      }
+    }
+  }
+
+  private void requireAllowed(SourceCluster origin, SourceCluster target, boolean isClosed) {
     if (!otherCluster && !origin.cluster().equals(target.cluster())) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
-          ("the backup is of cluster '%s', but this is cluster '%s'; to restore it anyway,"
-                  + " add --other-cluster")
+          "the backup is of cluster '%s', but this is cluster '%s'; to restore it anyway, add --other-cluster"
               .formatted(origin.cluster(), target.cluster()));
     }
-  }
-
-  private ExitCode restore(RestoreRun run, SourceCluster target)
-      throws IOException, InterruptedException {
-    if (conflictPolicy == ConflictPolicy.REFUSE) {
-      run.requireNoConflict();
-    }
-    RestoreState state = RestoreState.open(run.backup(), target, options.prefix(), conflictPolicy);
-    state.remark().ifPresent(console::message);
-    if (!state.isSaved()) {
-      console.message(
-          directory
-              + " cannot be written: if this restore is interrupted, the next one starts over");
-    }
-    run.restore(conflictPolicy, state);
-    ObjectNode json = document();
-    print(state, json);
-    ExitCode exitCode = verify ? verify(run, json) : ExitCode.OK;
-    if (isJson()) {
-      console.json(json);
-    }
-    return exitCode;
-  }
-
-  private void print(RestoreState state, ObjectNode json) {
-    long expired = selected - state.written() - state.kept();
-    json.put("written", state.written()).put("kept", state.kept()).put("expired", expired);
-    if (!isJson()) {
-      console.print(
-          "%,d records written, %,d keys kept their existing value"
-                  .formatted(state.written(), state.kept())
-              + (expired == 0 ? "" : ", %,d had expired or were locks".formatted(expired)));
+    if (exact && !isClosed && !isDryRun && !isConfirmed) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "--exact overwrites and deletes keys of a running cluster. See which with --dry-run, stop"
+              + " their writers, and add --yes. Nothing was done.");
     }
   }
 
-  private ExitCode verify(RestoreRun run, ObjectNode json)
-      throws IOException, InterruptedException {
-    LoadReport report = run.verify();
-    long equal = report.count(RecordOutcome.DONE);
-    long different = report.count(RecordOutcome.DIFFERENT);
-    long missing = report.count(RecordOutcome.MISSING);
-    json.put("equal", equal).put("different", different).put("missing", missing);
-    if (!isJson()) {
-      console.print("%,d equal, %,d different, %,d missing".formatted(equal, different, missing));
+  private void preview(RestoreRun run) throws IOException, InterruptedException {
+    String different =
+        conflictPolicy == ConflictPolicy.OVERWRITE ? "change" : conflictPolicy.toString();
+    LoadReport found = run.compare("Comparing", conflictPolicy, naming("create", different));
+    long surplus = 0;
+    if (exact) {
+      SurplusKeys listed = run.surplus(selected);
+      for (var next = listed.next(); next.isPresent(); next = listed.next(), surplus++) {
+        report.key("delete", ((RecordLine.Entry) next.get()).key().text());
+      }
     }
+    long missing = found.count(RecordOutcome.MISSING);
+    long differing = found.count(RecordOutcome.DIFFERENT);
+    long deleted = surplus;
+    report.add(
+        "would create %,d keys, %s %,d that differ, and delete %,d; nothing was written"
+            .formatted(missing, different, differing, deleted),
+        json ->
+            json.put("dryRun", true)
+                .put("create", missing)
+                .put(different, differing)
+                .put("delete", deleted));
+  }
+
+  private void write(RestoreRun run) throws IOException, InterruptedException {
+    long deleted = exact ? run.delete(run.surplus(selected)) : 0;
+    LoadReport done = run.write(conflictPolicy);
+    long written = done.count(RecordOutcome.DONE);
+    long kept = done.count(RecordOutcome.KEPT);
+    long expired = done.count(RecordOutcome.SKIPPED);
+    report.add(
+        "%,d records written, ".formatted(written)
+            + (exact
+                ? "%,d keys deleted".formatted(deleted)
+                : "%,d keys kept their existing value".formatted(kept))
+            + (expired == 0 ? "" : ", %,d had expired or were locks".formatted(expired)),
+        json ->
+            json.put("written", written)
+                .put("kept", kept)
+                .put("expired", expired)
+                .put("deleted", deleted));
+    if (kept > 0 && !keys.isEmpty()) {
+      console.message("--existing overwrite replaces existing values");
+    }
+  }
+
+  /// Whether all records are equal.
+  private boolean verify(RestoreRun run) throws IOException, InterruptedException {
+    LoadReport found = run.compare("Verifying", conflictPolicy, naming("missing", "different"));
+    long equal = found.count(RecordOutcome.DONE);
+    long different = found.count(RecordOutcome.DIFFERENT);
+    long missing = found.count(RecordOutcome.MISSING);
+    report.add(
+        "%,d equal, %,d different, %,d missing".formatted(equal, different, missing),
+        json -> json.put("equal", equal).put("different", different).put("missing", missing));
     if (different > 0 && conflictPolicy == ConflictPolicy.KEEP) {
       console.message(
           "a key also counts as different if it has kept a newer value; --existing overwrite replaces such values");
     }
-    return report.exitCode();
+    return different + missing == 0;
+  }
+
+  /// Names the keys that a comparison finds, each after one of these words.
+  private Consumer<RecordResult> naming(String missing, String different) {
+    return result -> {
+      if (result.outcome() == RecordOutcome.MISSING
+          || result.outcome() == RecordOutcome.DIFFERENT) {
+        report.key(result.outcome() == RecordOutcome.MISSING ? missing : different, result.key());
+      }
+    };
+  }
+
+  /// A cluster with another name replaces nothing, so that a drill attracts no clients.
+  private void open(ClusterRecords cluster, SourceCluster origin, SourceCluster target) {
+    String id = origin.clusterId();
+    boolean replaces = origin.cluster().equals(target.cluster());
+    cluster.open(Optional.of(id).filter(_ -> replaces));
+    report.add(
+        replaces
+            ? "the cluster is open, in place of cluster %s; running Java clients will follow"
+                .formatted(id)
+            : nodes.addedTo(
+                ("the cluster is open. Running Java clients will not follow, because its name '%s' is not"
+                        + " '%s'; if they should, run 'trefoil open --replaces %s'")
+                    .formatted(target.cluster(), origin.cluster(), id)),
+        json -> json.put("opened", true).put("replaces", replaces ? id : null));
   }
 }

@@ -6,7 +6,6 @@ import static io.trefoil.cli.load.RecordOutcome.KEPT;
 import static io.trefoil.cli.load.RecordOutcome.MISSING;
 
 import io.trefoil.cli.backup.file.Backup;
-import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
@@ -19,6 +18,9 @@ import io.trefoil.cli.load.RecordResult;
 import io.trefoil.cli.load.RecordSource;
 import io.trefoil.cli.load.RecordStep;
 import io.trefoil.cli.load.RecordSteps;
+import io.trefoil.client.Trefoil;
+import io.trefoil.client.http.Throttle;
+import io.trefoil.client.http.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -27,126 +29,120 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// The passes of a restore. Each one sends the files of a backup through a [RecordPipeline].
-///
-/// Unlike a load, a restore stops at the first record that fails, with a [CommandFailedException].
-/// So a file that [RestoreState] notes as done has no gaps, and the next run can skip it.
-///
-/// @param console where the progress bars are shown
-record RestoreRun(
-    Console console, Backup backup, RecordPipeline.Settings settings, RecordSteps steps) {
+/// The passes of a restore. Each one sends records through a [RecordPipeline]. Unlike a load, a
+/// pass stops at the first record that fails, with a [CommandFailedException].
+final class RestoreRun {
 
-  /// Checks, without writing, that no key has a different value in the cluster.
-  ///
-  /// @throws CommandFailedException if a key has one, or cannot be read; the message names the key
-  void requireNoConflict() throws IOException, InterruptedException {
-    RecordStep step =
-        entries ->
-            steps.comparing().apply(entries).stream()
-                .map(result -> result.outcome() == MISSING ? result.with(DONE) : result)
-                .toList();
-    var _ = read("Comparing", step, RestoreRun::stopAtConflictOrFailure);
+  private final Console console;
+  private final Backup backup;
+  private final Selection selection;
+  private final Trefoil store;
+  private final RecordPipeline.Settings settings;
+  private final RecordSteps steps;
+
+  /// @param console where the progress is shown
+  /// @param clients the most simultaneous requests
+  RestoreRun(Console console, Backup backup, Selection selection, Trefoil store, int clients) {
+    this.console = console;
+    this.backup = backup;
+    this.selection = selection;
+    this.store = store;
+    var throttle = new Throttle(clients, Transport.MAX_OPERATIONS);
+    this.settings =
+        new RecordPipeline.Settings(
+            throttle, entry -> selection.contains(entry.key().text()), false);
+    this.steps = new RecordSteps(store.unwrap(Transport.class), throttle, false);
   }
 
-  /// Writes the files that are not restored yet, and counts their records in the state.
+  /// Writes the records. With [ConflictPolicy#REFUSE], all keys are compared first.
   ///
-  /// @throws CommandFailedException if a record cannot be written; records written before it stay
-  /// @throws IOException if a file cannot be read, or the state cannot be saved
-  void restore(ConflictPolicy policy, RestoreState state) throws IOException, InterruptedException {
-    RecordStep step = writing(policy, state.isContinued());
-    try (Progress progress = progress("Restoring")) {
-      var pipeline =
-          new RecordPipeline(settings, step, progress, RestoreRun::stopAtConflictOrFailure);
-      LoadReport report = pipeline.report();
-      for (FileSummary file : backup.manifest().files()) {
-        if (state.isDone(file)) {
-          progress.step(file.bytes());
-          continue;
-        }
-        long written = report.count(DONE);
-        long kept = report.count(KEPT);
-        process(file, pipeline, progress);
-        state.done(file, report.count(DONE) - written, report.count(KEPT) - kept);
-      }
+  /// @return how many records were written (`DONE`), `KEPT` and `SKIPPED`
+  LoadReport write(ConflictPolicy policy) throws IOException, InterruptedException {
+    if (policy == ConflictPolicy.REFUSE) {
+      var _ = compare("Comparing", policy, RestoreRun::stopAtConflict);
     }
-    state.finish();
+    RecordStep step =
+        switch (policy) {
+          case OVERWRITE -> steps.overwriting(Optional.empty());
+          case KEEP -> steps.creating();
+          case REFUSE -> this::createThenCompare;
+        };
+    return read("Restoring", step, RestoreRun::stopAtConflict);
   }
 
-  /// Reads every key of the backup from the cluster, and compares value and media type.
+  /// Reads every key from the cluster, and compares value and media type. If values are
+  /// overwritten, it also compares whether they expire.
   ///
+  /// @param listener takes each result, on many threads
   /// @return how many records are equal (`DONE`), `DIFFERENT` and `MISSING`
-  /// @throws CommandFailedException if a key cannot be read
-  LoadReport verify() throws IOException, InterruptedException {
-    return read("Verifying", steps.comparing(), RestoreRun::stopAtFailure);
+  LoadReport compare(String task, ConflictPolicy policy, Consumer<RecordResult> listener)
+      throws IOException, InterruptedException {
+    return read(
+        task,
+        policy == ConflictPolicy.OVERWRITE ? steps.comparingExactly() : steps.comparing(),
+        listener);
+  }
+
+  /// The selected keys of the cluster that are not in the backup.
+  ///
+  /// @param selected how many records of the backup are selected
+  SurplusKeys surplus(long selected) {
+    return new SurplusKeys(backup, selection, selected, store, SurplusKeys.KEYS_PER_PASS);
+  }
+
+  /// Deletes keys, and returns how many.
+  long delete(SurplusKeys keys) throws IOException, InterruptedException {
+    try (Progress progress = Progress.of(console, "Deleting", -1).logged()) {
+      return process(keys, steps.deleting(), progress, _ -> progress.step(1)).count(DONE);
+    }
   }
 
   private LoadReport read(String task, RecordStep step, Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
-    try (Progress progress = progress(task)) {
-      RecordPipeline pipeline = new RecordPipeline(settings, step, progress, listener);
-      for (FileSummary file : backup.manifest().files()) {
-        process(file, pipeline, progress);
-      }
-      return pipeline.report();
+    try (Progress progress = Progress.ofBytes(console, task, backup.manifest().bytes()).logged();
+        RecordSource records = new BackupSource(backup, progress::step)) {
+      return process(records, step, progress, listener);
     }
   }
 
-  private Progress progress(String task) {
-    return Progress.ofBytes(console, task, backup.manifest().bytes());
-  }
-
-  private void process(FileSummary file, RecordPipeline pipeline, Progress progress)
+  private LoadReport process(
+      RecordSource records, RecordStep step, Progress progress, Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
-    try (RecordSource records = new BackupSource(backup.open(file), progress::step)) {
-      pipeline.process(records);
-    }
+    Consumer<RecordResult> stopping = RestoreRun::stopAtFailure;
+    var pipeline = new RecordPipeline(settings, step, progress, stopping.andThen(listener));
+    pipeline.process(records);
+    return pipeline.report();
   }
 
-  private RecordStep writing(ConflictPolicy policy, boolean isContinued) {
-    return switch (policy) {
-      case OVERWRITE -> steps.overwriting(Optional.empty());
-      case KEEP -> isContinued ? creatingThenComparing(policy, true) : steps.creating();
-      case REFUSE -> creatingThenComparing(policy, isContinued);
-    };
+  /// Creates the records, and then reads the keys that already had a value. Another client may have
+  /// written a different value since all keys were compared.
+  private List<RecordResult> createThenCompare(List<RecordLine.Entry> entries)
+      throws InterruptedException {
+    List<RecordResult> results = new ArrayList<>(steps.creating().apply(entries));
+    List<RecordLine.Entry> kept =
+        IntStream.range(0, entries.size())
+            .filter(i -> results.get(i).outcome() == KEPT)
+            .mapToObj(entries::get)
+            .toList();
+    Iterator<RecordResult> comparisons = steps.comparing().apply(kept).iterator();
+    results.replaceAll(result -> result.outcome() == KEPT ? ofKept(comparisons.next()) : result);
+    return results;
   }
 
-  /// Creates the records, and then reads the keys that already had a value. There are two reasons.
-  /// With `refuse`, another client may have written a different value since [#requireNoConflict].
-  /// And in a continued restore, an equal value counts as written, because the interrupted run may
-  /// have written it.
-  private RecordStep creatingThenComparing(ConflictPolicy policy, boolean isContinued) {
-    return entries -> {
-      List<RecordResult> results = new ArrayList<>(steps.creating().apply(entries));
-      List<RecordLine.Entry> kept =
-          IntStream.range(0, entries.size())
-              .filter(i -> results.get(i).outcome() == KEPT)
-              .mapToObj(entries::get)
-              .toList();
-      Iterator<RecordResult> comparisons = steps.comparing().apply(kept).iterator();
-      results.replaceAll(
-          result ->
-              result.outcome() == KEPT ? ofKept(comparisons.next(), policy, isContinued) : result);
-      return results;
-    };
-  }
-
-  private static RecordResult ofKept(
-      RecordResult comparison, ConflictPolicy policy, boolean isContinued) {
+  private static RecordResult ofKept(RecordResult comparison) {
     return switch (comparison.outcome()) {
-      case DONE -> comparison.with(isContinued ? DONE : KEPT);
-      case DIFFERENT, MISSING ->
-          comparison.with(policy == ConflictPolicy.REFUSE ? DIFFERENT : KEPT);
+      case DONE -> comparison.with(KEPT);
+      case MISSING -> comparison.with(DIFFERENT);
       default -> comparison;
     };
   }
 
-  private static void stopAtConflictOrFailure(RecordResult result) {
+  private static void stopAtConflict(RecordResult result) {
     if (result.outcome() == DIFFERENT) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
           "key '" + OneLine.of(result.key()) + "' has a different value in the cluster");
     }
-    stopAtFailure(result);
   }
 
   /// A missing or different value is the finding of a read that succeeded, and not a failure.
@@ -156,7 +152,10 @@ record RestoreRun(
       throw result
           .problem()
           .map(problem -> ClusterRecords.failure(problem, result.key()))
-          .orElseGet(() -> new CommandFailedException(exitCode, result.reason()));
+          .orElseGet(
+              () ->
+                  new CommandFailedException(
+                      exitCode, result.reason() + ". The restore is not complete."));
     }
   }
 }

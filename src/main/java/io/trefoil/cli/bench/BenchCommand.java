@@ -139,7 +139,7 @@ public final class BenchCommand extends ResultCommand {
   private BenchPlan plan(int count) {
     return new BenchPlan(
         nodes.endpoints(),
-        nodes.headers(),
+        nodes.headersWithCluster(),
         nodes.tls(),
         nodes.timeout(),
         mix,

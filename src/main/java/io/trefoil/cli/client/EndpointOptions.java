@@ -11,6 +11,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.Answer;
+import io.trefoil.client.http.ClusterBinding;
 import io.trefoil.client.http.Credentials;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.client.http.HttpCall;
@@ -101,6 +102,9 @@ public final class EndpointOptions {
 
   @Spec private CommandSpec spec;
 
+  /// All clients of a command share it, so the command never changes its cluster.
+  private final ClusterBinding binding = ClusterBinding.permanent();
+
   private ClientProfile profile;
   private List<String> fileHeaders;
   private boolean hasGuessedEndpoint;
@@ -112,6 +116,24 @@ public final class EndpointOptions {
     List<String> headers = new ArrayList<>(ofHeaderFile());
     checked(() -> file(tokenFile, "token-file").map(Credentials::readToken))
         .ifPresent(token -> headers.addAll(List.of("Authorization", "Bearer " + token)));
+    return headers;
+  }
+
+  /// The [#headers] and the one that names the cluster, for requests that bypass the Java client.
+  ///
+  /// @throws CommandFailedException if the nodes are in several clusters, or in another one by now
+  public List<String> headersWithCluster() {
+    try (Trefoil store = client()) {
+      HttpCall probe = HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
+      if (store.unwrap(Transport.class).send(probe) instanceof Answer.Failed(var problem)
+          && problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
+        throw Failures.of(problem);
+      }
+    }
+    List<String> headers = new ArrayList<>(headers());
+    if (!binding.id().isEmpty()) {
+      headers.addAll(List.of(ClusterBinding.HEADER, binding.id()));
+    }
     return headers;
   }
 
@@ -217,7 +239,7 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if an option or a file is wrong
   public TrefoilBuilder builder() {
     TrefoilBuilder builder =
-        Trefoil.builder().timeout(timeout()).endpoints(endpoints()).routing(false);
+        Trefoil.builder().timeout(timeout()).endpoints(endpoints()).routing(false).binding(binding);
     var latest = new AtomicReference<>(ofHeaderFile());
     Optional<Path> renewable = file(headerFile, "header-file").filter(Files::isRegularFile);
     builder.headers(
@@ -242,11 +264,12 @@ public final class EndpointOptions {
 
   /// A client for many requests, each of which is repeated for this long. The caller closes it.
   public Trefoil bulk(Duration retryTimeout) {
-    return builder()
-        .bulk()
-        .retryTimeout(retryTimeout)
-        .timeout(timeout().plus(retryTimeout))
-        .build();
+    return bulkBuilder(retryTimeout).build();
+  }
+
+  /// Begins such a client.
+  public TrefoilBuilder bulkBuilder(Duration retryTimeout) {
+    return builder().bulk().retryTimeout(retryTimeout).timeout(timeout().plus(retryTimeout));
   }
 
   /// Sends one request.

@@ -23,6 +23,8 @@ final class ClusterText {
           "epoch",
           "version",
           "versionHeldBy",
+          "state",
+          "replaces",
           "stable",
           "replication",
           "council",

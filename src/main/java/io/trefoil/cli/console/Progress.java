@@ -9,13 +9,15 @@ import java.util.function.Supplier;
 
 /// One line of a terminal that is redrawn until it is closed: `Writing 50% [============ ] 2/4 KiB
 /// (0:00:03, 0:00:03 left) 7 failed`. The clock shows that the command is alive even when nothing
-/// else moves. It is on standard error, and only if that is a terminal. Safe for many threads.
+/// else moves. It is on standard error, and only if that is a terminal or it is [#logged]. Safe for
+/// many threads.
 public final class Progress implements AutoCloseable {
 
   private static final int COLUMNS = 99;
   private static final int MAX_CELLS = 24;
   private static final int MIN_CELLS = 4;
   private static final Duration REDRAWN_EVERY = Duration.ofMillis(200);
+  private static final long LOGGED_EVERY_SECONDS = 10;
 
   /// What is counted.
   ///
@@ -55,6 +57,18 @@ public final class Progress implements AutoCloseable {
     return new Progress(console, task, total, new Unit(" KiB", 1 << 10));
   }
 
+  /// Without a terminal, prints the line every ten seconds, so that the log of a job shows it.
+  public Progress logged() {
+    if (!console.interactive()) {
+      clock.scheduleAtFixedRate(
+          () -> console.message(line().strip()),
+          LOGGED_EVERY_SECONDS,
+          LOGGED_EVERY_SECONDS,
+          TimeUnit.SECONDS);
+    }
+    return this;
+  }
+
   /// Adds to the progress.
   public void step(long amount) {
     done.addAndGet(amount);
@@ -83,8 +97,12 @@ public final class Progress implements AutoCloseable {
 
   /// Always [#COLUMNS] wide, so that it covers what it drew before.
   private void draw() {
-    console.err().printf("\r%-" + COLUMNS + "." + COLUMNS + "s", whole < 0 ? count() : bar());
+    console.err().printf("\r%-" + COLUMNS + "." + COLUMNS + "s", line());
     console.err().flush();
+  }
+
+  private String line() {
+    return whole < 0 ? count() : bar();
   }
 
   private String count() {

@@ -68,6 +68,13 @@ public final class RecordSteps {
                 : Verdict.of(answer));
   }
 
+  /// Deletes the key of each record. A key that has no value counts as deleted.
+  public RecordStep deleting() {
+    return step(
+        entry -> Transport.named(Operation.delete(entry.key().text()).json()),
+        (_, answer) -> failedWith("not-found", answer) ? Verdict.DONE : Verdict.of(answer));
+  }
+
   /// Reads each key, and compares the value byte by byte, and the media type if the record has one.
   /// A record is [RecordOutcome#DONE] if both are equal.
   public RecordStep comparing() {
@@ -78,6 +85,15 @@ public final class RecordSteps {
   /// are not compared, because an expiry shifts a little whenever a record is copied.
   RecordStep comparingWithExpiry() {
     return reading(RecordSteps::compareWithExpiry);
+  }
+
+  /// Like [#comparingWithExpiry], but the stored value must also not expire if the record does not.
+  public RecordStep comparingExactly() {
+    return reading(
+        (entry, stored) ->
+            entry.expires().isEmpty() && stored.outcome().hasNonNull("expires")
+                ? new Verdict(RecordOutcome.DIFFERENT, "the stored value expires")
+                : compareWithExpiry(entry, stored));
   }
 
   private RecordStep reading(BiFunction<RecordLine.Entry, KeyResult.Done, Verdict> comparison) {

@@ -44,6 +44,12 @@ public sealed interface Command {
   /// @param replicas 3 or 5
   record SetReplication(long number, int replicas) implements OfSteward {}
 
+  /// Lets a cluster that waits for its restore serve clients. It is answered when the cluster map
+  /// says so. In an open cluster it only sets which cluster this one replaces.
+  ///
+  /// @param replaces the id of the cluster whose clients should move here; 0 to leave that as it is
+  record Open(long number, long replaces) implements OfSteward {}
+
   /// Asks whether a member may be stopped for a while without making keys unavailable. After a yes,
   /// the steward counts the member as stopped for some time. So two operators cannot both get
   /// permission for members of which only one can be spared.

@@ -61,6 +61,7 @@ import io.trefoil.core.map.protocol.MapWrite.Voided;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.ClusterVersion;
@@ -302,6 +303,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Outdated outdated -> outdated(from, outdated, turn);
       case ChangeStatus command -> council.adminCommand(from, command, turn);
       case Replicate command -> council.adminCommand(from, command, turn);
+      case MapMessage.Open command -> council.adminCommand(from, command, turn);
       case MayStop question -> council.mayStop(from, question, turn);
       case Survey question -> council.surveyed(from, question, turn);
       case Answered answered -> adminCommandClient.answered(answered, turn);
@@ -376,6 +378,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Notice.Started _ when map.isPresent() -> activate(map.get(), true, turn);
       case Notice.Started _ -> turn.wake(new GenesisDue(), Genesis.PERIOD);
       case Notice.SeedsResolved(var seeds) when adopted.isEmpty() -> genesis.resolved(seeds, turn);
+      case Notice.Commanded(Command.Open command) when version() < RestoreState.VERSION ->
+          refuseInThisVersion(command, RestoreState.VERSION, turn);
       case Notice.Commanded(Command.OfSteward command) ->
           adminCommandClient.give(command, steward(), turn);
       case Notice.Commanded(Command.ForceCouncil command) -> force(command, turn);
@@ -502,5 +506,15 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     }
     council.inForce(next, turn);
     councilClient.inForce(next, turn);
+  }
+
+  private void refuseInThisVersion(Command command, int needed, MapTurn turn) {
+    String refusal =
+        map.isEmpty()
+            ? "this node has no cluster map yet"
+            : ("this command needs cluster version %d, but the cluster has version %d; 'trefoil"
+                    + " cluster' names the members that hold it back")
+                .formatted(needed, version());
+    turn.announce(new Event.CommandAnswered(command.number(), Optional.of(refusal)));
   }
 }

@@ -7,7 +7,7 @@ package io.trefoil.core.model;
 /// | version | adds |
 /// | --- | --- |
 /// | 12 | everything that release 84df5d27 has |
-/// | 13 | the version itself, in the cluster map |
+/// | 13 | the version itself, and closed clusters, both in the cluster map |
 ///
 /// CONTRIBUTING.md says how to add a version, and when to remove one.
 public final class ClusterVersion {

@@ -32,6 +32,7 @@ import java.util.Set;
 /// @param replication replicas of each key, if this node founds the cluster
 /// @param virtualNodes number of virtual nodes per unit of weight, if this node founds the cluster
 /// @param maxVersion the newest cluster version that the node understands and the operator allows
+/// @param awaitsRestore whether a cluster with this node as a seed begins closed
 /// @param admission how many operations of clients may be under way
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
 /// @param memory how much is kept in memory for the registers
@@ -53,6 +54,7 @@ public record NodeSettings(
     int replication,
     int virtualNodes,
     int maxVersion,
+    boolean awaitsRestore,
     AdmissionSettings admission,
     Duration idempotency,
     RegisterMemory memory,
@@ -88,6 +90,7 @@ public record NodeSettings(
 
   /// The settings of the cluster, if this node founds it.
   GenesisSettings genesis() {
-    return new GenesisSettings(seeds.size(), partitions, replication, virtualNodes, maxVersion);
+    return new GenesisSettings(
+        seeds.size(), partitions, replication, virtualNodes, maxVersion, awaitsRestore);
   }
 }

@@ -141,7 +141,7 @@ final class NodeTicker {
   /// Updates the node's epoch and readiness. To be called whenever they may have changed.
   void report() {
     status.setEpoch(node.maps().epoch());
-    node.map().ifPresent(map -> status.setClusterId(map.clusterIdText()));
+    node.map().ifPresent(map -> status.setCluster(map.clusterIdText(), map.restoreState()));
     Readiness readiness = damage.explain(Readiness.of(node, seeds));
     status.setReadiness(readiness);
     log(readiness);

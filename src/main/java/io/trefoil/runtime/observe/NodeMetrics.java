@@ -93,6 +93,7 @@ public final class NodeMetrics implements NodeListener {
   private final Map<WorkKind, AtomicLong> backlog = new EnumMap<>(WorkKind.class);
   private final AtomicLong epoch = new AtomicLong();
   private final AtomicLong version = new AtomicLong();
+  private final AtomicLong closed = new AtomicLong();
   private final AtomicLong lease = new AtomicLong();
   private final AtomicLong damaged = new AtomicLong();
   private final AtomicLong stable = new AtomicLong();
@@ -138,6 +139,7 @@ public final class NodeMetrics implements NodeListener {
             .register(registry);
     gauge("trefoil.map.epoch", "Epoch of the cluster map in force", epoch);
     gauge("trefoil.cluster.version", "Version of the cluster; 0 without a cluster map", version);
+    gauge("trefoil.cluster.closed", "1 while the cluster waits for its restore", closed);
     gauge("trefoil.lease", "1 if this node has a lease, so that it may serve its replicas", lease);
     gauge(
         "trefoil.partitions.damaged",
@@ -226,6 +228,7 @@ public final class NodeMetrics implements NodeListener {
   public void observe(Node node, Stability stability) {
     epoch.set(node.maps().epoch());
     version.set(node.map().map(ClusterMap::version).orElse(0));
+    closed.set(node.map().filter(map -> map.restoreState().isClosed()).isPresent() ? 1 : 0);
     damaged.set(node.registers().damaged().size());
     copied.set(node.stabilizer().copiedBytes());
     waiting.set(node.registers().waitingOperations());

@@ -76,6 +76,7 @@ public record NodeConfiguration(
         node.replication(),
         node.virtualNodes(),
         node.maxVersion(),
+        node.awaitsRestore(),
         node.admission(),
         node.idempotency(),
         node.memory(),

@@ -86,6 +86,7 @@ public final class SettingsReader {
         replication(),
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
         Math.min(settings.cluster().maxVersion().orElse(Integer.MAX_VALUE), ClusterVersion.NEWEST),
+        settings.cluster().awaitRestore(),
         memory.admission(settings.limits().operationsAtOnce(), settings.limits().openOperations()),
         remembered(settings.idempotencyTime()),
         memory.registers(),

@@ -184,6 +184,11 @@ public interface TrefoilSettings {
     /// If not set: the version rises when the last member is upgraded.
     @Bounds(min = "" + ClusterVersion.OLDEST)
     OptionalInt maxVersion();
+
+    /// Makes a new cluster refuse all clients until `trefoil restore --open` has filled it. Set it
+    /// on the seeds. It is ignored once the cluster exists.
+    @WithDefault("false")
+    boolean awaitRestore();
   }
 
   /// The connection to other nodes.

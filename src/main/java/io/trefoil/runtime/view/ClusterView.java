@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -22,6 +23,8 @@ import java.util.function.Predicate;
 /// @param version the cluster's version; 0 while no map is known
 /// @param versionHeldBy the names of the members that keep the version from rising: they run an
 ///   earlier release, have `trefoil.cluster.max-version`, or are away
+/// @param state whether the cluster waits for its restore; empty while no map is known
+/// @param replaces the id of the cluster whose clients move to this one
 /// @param stable whether every partition is fully replicated, no node has a surplus replica, and
 ///   none is starting; false while no map is known
 /// @param replication how many replicas each key should have; 0 while no map is known
@@ -54,6 +57,8 @@ public record ClusterView(
     long epoch,
     int version,
     List<String> versionHeldBy,
+    Optional<RestoreState.Phase> state,
+    Optional<String> replaces,
     boolean stable,
     int replication,
     List<NodeId> council,

@@ -154,6 +154,8 @@ public final class ClusterViewBuilder {
         map.map(ClusterMap::epoch).orElse(0L),
         map.map(ClusterMap::version).orElse(0),
         map.map(this::versionHolders).orElse(List.of()),
+        map.map(known -> known.restoreState().phase()),
+        map.flatMap(known -> known.restoreState().replacesText()),
         map.map(known -> health.isStableIn(known.epoch()) && starting.isEmpty()).orElse(false),
         map.map(ClusterMap::replication).orElse(0),
         map.map(ClusterMap::council).orElse(List.of()),

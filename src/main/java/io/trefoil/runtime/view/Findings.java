@@ -2,6 +2,7 @@ package io.trefoil.runtime.view;
 
 import static io.trefoil.runtime.view.MemberNames.are;
 
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.runtime.view.ClusterSummary.Finding;
 import io.trefoil.runtime.view.ClusterView.Member;
@@ -29,6 +30,13 @@ final class Findings {
           "This node is a refused clone; it serves no keys, and does not know the state of the cluster.",
           "A living member has its name and identity.",
           "Stop this process, and ask another node.");
+
+  private static final Finding CLOSED =
+      new Finding(
+          "critical",
+          "The cluster waits for its restore; it serves no clients.",
+          "It was founded with trefoil.cluster.await-restore, and has not been opened yet.",
+          "Run 'trefoil restore TARGET --open'. To begin without a backup, run 'trefoil open'.");
 
   private final ClusterView view;
 
@@ -83,6 +91,7 @@ final class Findings {
 
   private List<Finding> failures() {
     List<Finding> causes = new ArrayList<>();
+    view.state().filter(RestoreState.Phase.CLOSED::equals).ifPresent(_ -> causes.add(CLOSED));
     unavailable().ifPresent(causes::add);
     full().ifPresent(causes::add);
     BlockedPathText.of(view.blocked()).ifPresent(causes::add);

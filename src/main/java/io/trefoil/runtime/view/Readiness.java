@@ -21,15 +21,19 @@ import java.util.stream.Collectors;
 /// @param data details of the reason by name: `epoch`, `partitionsToCopy`, `bytesCopied`, during
 ///   the node's join `partitionsInShare` and `joinBlocked`, `diskUsePercent` (100 if the node takes
 ///   no new values), `bytesLeft` once it is known, `lease`, `warm`, `partitionsBehind` and
-///   `inService` (whether nothing else is missing) during the slow start, `draining` during a
-///   shutdown, and while the node is not ready `waitingFor`, the silent seeds separated by commas,
-///   and `unknownHosts`; values are strings, numbers or booleans
+///   `inService` (whether nothing else is missing) during the slow start, `closed` while the
+///   cluster waits for its restore, `draining` during a shutdown, and while the node is not ready
+///   `waitingFor`, the silent seeds separated by commas, and `unknownHosts`; values are strings,
+///   numbers or booleans
 public record Readiness(boolean ready, String reason, Map<String, Object> data) {
 
   /// The reason if members know a later run of the node.
   public static final String REPLACED =
       "Other nodes know a later start of this node at this address: its data directory was replaced"
           + " by an older copy. Start this node again. If its data is old, it starts over.";
+
+  /// What clients and operators are told while the cluster is closed.
+  public static final String CLOSED = "The cluster waits for its restore.";
 
   /// The readiness of a node now. To be called on its event loop.
   ///
@@ -58,6 +62,10 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         ready
             ? "The node is ready, with cluster map " + node.maps().epoch() + "."
             : unreadyReason(node, seeds.isPresent(), unknown);
+    if (node.map().filter(map -> map.restoreState().isClosed()).isPresent()) {
+      data.put("closed", true);
+      reason += " " + CLOSED;
+    }
     return new Readiness(ready, reason, data);
   }
 

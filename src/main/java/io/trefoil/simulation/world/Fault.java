@@ -103,6 +103,9 @@ public sealed interface Fault {
   /// The operator sets another number of replicas of each key.
   record Replicate(int replicas) implements Fault {}
 
+  /// The operator opens the cluster, in place of the one with this id.
+  record Open(long replaces) implements Fault {}
+
   /// A process announces that it stops, for good or for a while, and stops a moment later.
   record Stop(int host, boolean forGood) implements Fault {}
 

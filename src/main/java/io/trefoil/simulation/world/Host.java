@@ -55,6 +55,7 @@ public final class Host {
   Machine<Envelope, Alarm, Write> machine;
   Status status = Status.DOWN;
   Release release = Release.THIS;
+  boolean awaitsRestore;
   int boot;
   int packetsWaiting;
   long syncedAt;

@@ -63,6 +63,10 @@ public final class VirtualWire {
     fields.put("ClusterMap.version", 13);
     fields.put("Advanced.version", 13);
     fields.put("GenesisPromised.max_version", ClusterVersion.OLDEST);
+    fields.put("ClusterMap.restore_state", 13);
+    fields.put("Advanced.restore_state", 13);
+    fields.put("MapMessage.open", 13);
+    fields.put("GenesisPromised.awaits_restore", ClusterVersion.OLDEST);
     return Collections.unmodifiableMap(fields);
   }
 

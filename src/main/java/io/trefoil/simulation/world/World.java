@@ -263,6 +263,11 @@ public final class World {
     host.release = release;
   }
 
+  /// Sets `trefoil.cluster.await-restore` for the next process on a host.
+  public void setAwaitsRestore(Host host, boolean awaitsRestore) {
+    host.awaitsRestore = awaitsRestore;
+  }
+
   /// Applies a fault now.
   public void apply(Fault fault) {
     switch (fault) {
@@ -305,6 +310,7 @@ public final class World {
       case Fault.ChangeStatus(int host, MemberStatus status) ->
           submit(hosts.get(host).name(), status);
       case Fault.Replicate(int replicas) -> submit(new Command.SetReplication(++asked, replicas));
+      case Fault.Open(long replaces) -> submit(new Command.Open(++asked, replaces));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
     }

@@ -236,6 +236,7 @@ public record WorldSettings(
         replication,
         virtualNodes,
         host.release.allows,
+        host.awaitsRestore,
         AdmissionSettings.DEFAULT,
         idempotency(),
         production ? RegisterMemory.DEFAULT : memory(),

@@ -11,6 +11,7 @@ import io.trefoil.api.ApiTest;
 import io.trefoil.api.FakeNode;
 import io.trefoil.api.RawHttp;
 import io.trefoil.api.description.ExampleViews;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.FakeFacade;
@@ -75,6 +76,8 @@ class OperatorResourceTest extends ApiTest {
         view.epoch(),
         view.version(),
         view.versionHeldBy(),
+        Optional.of(RestoreState.Phase.NEVER_CLOSED),
+        Optional.empty(),
         view.stable(),
         view.replication(),
         view.council(),
@@ -115,6 +118,22 @@ class OperatorResourceTest extends ApiTest {
         member.clockOffsetMs(),
         Optional.empty(),
         member.load());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"{},0", "{\"replaces\":\"f0000000000000ab\"},f0000000000000ab"})
+  void aClusterIsOpenedInPlaceOfAnotherOrOfNone(String body, String replaces) {
+    request().body(body).post("/v1/cluster/open").then().statusCode(204);
+    assertEquals(List.of("open " + replaces), node.commands());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ab", "0000000000000000", "the old cluster!"})
+  void theReplacedClusterIsNamedByItsId(String id) {
+    var answer = request().body("{\"replaces\":\"" + id + "\"}").post("/v1/cluster/open");
+    assertProblem(answer.then(), 400, "bad-request", "none")
+        .body("detail", containsString("16 hexadecimal digits"));
+    assertEquals(List.of(), node.commands());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.trefoil.api.description;
 
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -46,6 +47,8 @@ public final class ExampleViews {
           7,
           12,
           List.of("node-b"),
+          Optional.of(RestoreState.Phase.NEVER_CLOSED),
+          Optional.empty(),
           false,
           3,
           List.of(FakeFacade.ID, FakeFacade.PEER),
@@ -179,6 +182,8 @@ public final class ExampleViews {
           0,
           0,
           List.of(),
+          Optional.of(RestoreState.Phase.NEVER_CLOSED),
+          Optional.empty(),
           false,
           0,
           List.of(),

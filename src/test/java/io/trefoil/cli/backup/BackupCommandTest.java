@@ -2,7 +2,6 @@ package io.trefoil.cli.backup;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,16 +11,18 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.api.RealNode;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.ForeignBackup;
+import io.trefoil.cli.load.RecordLine;
+import io.trefoil.client.Trefoil;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BackupCommandTest {
 
-  private static final int FILES = 4;
   private static final int KEYS = 25;
 
   private final TestConsole captured = new TestConsole();
@@ -90,75 +90,6 @@ class BackupCommandTest {
   }
 
   @Test
-  void aFinishedBackupIsLeftAlone() throws IOException {
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    FileTime before = Files.getLastModifiedTime(saved.resolve("manifest.json"));
-    assertEquals(0, run("put", "later", "1"));
-    assertEquals(1, run("backup", saved.toString()));
-    assertTrue(captured.err().contains("name another folder"), captured.err());
-    assertEquals(0, run("backup", saved.toString(), "--resume"), captured.err());
-    assertTrue(captured.out().contains("already holds a finished backup"), captured.out());
-    assertEquals(before, Files.getLastModifiedTime(saved.resolve("manifest.json")));
-    assertFalse(Files.exists(saved.resolve("begun.json")));
-  }
-
-  @Test
-  void anInterruptedBackupGoesOnWithWhatIsMissingOrDamaged() throws IOException {
-    load(300, i -> "resumed " + i + "\tv" + i);
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    List<Path> files = recordFiles();
-    assertEquals(FILES, files.size());
-    interrupt();
-    emptyStore();
-    Files.delete(files.get(1));
-    byte[] bytes = Files.readAllBytes(files.get(2));
-    Files.write(files.get(2), Arrays.copyOf(bytes, bytes.length - 1));
-    FileTime old = FileTime.fromMillis(1_000_000);
-    Files.setLastModifiedTime(files.get(0), old);
-    Files.setLastModifiedTime(files.get(2), old);
-
-    assertEquals(0, run("backup", saved.toString(), "--resume"), captured.err());
-    assertEquals(old, Files.getLastModifiedTime(files.get(0)), "what is whole stays");
-    assertTrue(Files.getLastModifiedTime(files.get(2)).compareTo(old) > 0);
-    assertEquals(0, run("restore", saved.toString(), "--check"), captured.err());
-    assertEquals(0, run("restore", saved.toString(), "--verify", "--json"), captured.out());
-    assertEquals(300, json().path("written").asInt(), "all are from before the interruption");
-  }
-
-  @Test
-  void aBackupWhoseSnapshotIsGoneStartsOver() throws IOException {
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    RestAssured.delete("/v1/snapshots/" + interrupt()).then().statusCode(204);
-    Files.delete(recordFiles().getLast());
-    load(KEYS, i -> "later " + i + "\tv");
-
-    assertEquals(0, run("backup", saved.toString(), "--resume", "--json"), captured.err());
-
-    assertEquals(KEYS, json().path("records").asInt());
-    assertTrue(captured.err().contains("must start over"), captured.err());
-  }
-
-  @Test
-  void aBackupAfterAnInterruptedOneHasTheValuesOfToday() throws IOException {
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    interrupt();
-    assertEquals(0, run("put", "later", "1"));
-    assertEquals(0, run("backup", saved.toString(), "--json"), captured.err());
-    assertEquals(1, json().path("records").asInt());
-  }
-
-  @Test
-  void theBeginningOfAnotherClustersBackupIsNotGoneOnWith() throws IOException {
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    interrupt();
-    Path begun = saved.resolve("begun.json");
-    Files.writeString(begun, Files.readString(begun).replace("\"small\"", "\"other\""));
-
-    assertEquals(1, run("backup", saved.toString()));
-    assertTrue(captured.err().contains("'other'"), captured.err());
-  }
-
-  @Test
   void aBackupUnderWritesHoldsValuesThatWereThere() throws Exception {
     load(KEYS, i -> "moving " + i + "\t0");
     load(KEYS, i -> "still " + i + "\ts" + i);
@@ -208,7 +139,6 @@ class BackupCommandTest {
     assertTrue(captured.err().contains("'changed' has a different value"), captured.err());
     assertEquals(1, run("get", "missing"), "nothing was written");
     assertEquals(0, run("put", "missing", "missing"));
-    forget();
     assertEquals(1, run("restore", saved.toString(), "--verify", "--json"), captured.err());
     assertEquals(1, json().path("different").asInt());
     assertEquals(0, run("get", "changed"));
@@ -254,7 +184,7 @@ class BackupCommandTest {
   void aDamagedBackupIsRefusedWithThePlaceBeforeAnythingIsWritten() throws IOException {
     load(KEYS, i -> "held " + i + "\tv");
     assertEquals(0, run("backup", saved.toString()), captured.err());
-    Path last = recordFiles().getLast();
+    Path last = recordFile(saved);
     byte[] bytes = Files.readAllBytes(last);
     bytes[bytes.length / 2] ^= 1;
     Files.write(last, bytes);
@@ -273,49 +203,19 @@ class BackupCommandTest {
   }
 
   @Test
-  void aFileOfAnotherBackupIsSeen() throws IOException {
-    assertEquals(0, run("backup", saved.toString()), captured.err());
-    assertEquals(0, run("put", "one more " + saved, "x"));
-    Path other = folder.resolve("other");
-    assertEquals(0, run("backup", other.toString()), captured.err());
-    int differing = 0;
-    for (Path file : recordFiles()) {
-      byte[] mine = Files.readAllBytes(file);
-      byte[] theirs = Files.readAllBytes(other.resolve(file.getFileName()));
-      if (!Arrays.equals(mine, theirs)) {
-        Files.write(file, theirs);
-        differing++;
-      }
-    }
-
-    assertEquals(1, differing);
-    assertEquals(1, run("restore", saved.toString(), "--check"));
-    assertTrue(captured.err().contains("does not match the manifest"));
-  }
-
-  @Test
   void whatIsNoFinishedBackupIsRefused() throws IOException {
     assertEquals(2, run("restore", saved.toString()));
     assertTrue(captured.err().contains("no finished backup"), captured.err());
     Files.createDirectories(saved);
-    Files.writeString(saved.resolve("manifest.json"), "{\"format\": 2}");
+    Files.writeString(saved.resolve("manifest.json"), "{\"format\": 3}");
     assertEquals(2, run("restore", saved.toString()));
-    assertTrue(captured.err().contains("format 2"), captured.err());
+    assertTrue(captured.err().contains("format 3"), captured.err());
     Files.writeString(saved.resolve("manifest.json"), "{");
     assertEquals(1, run("restore", saved.toString()));
     assertTrue(captured.err().contains("is not JSON"), captured.err());
     Files.writeString(saved.resolve("manifest.json"), "{\"format\": 1}");
     assertEquals(1, run("restore", saved.toString()));
     assertTrue(captured.err().contains("was changed after the backup"), captured.err());
-  }
-
-  @Test
-  void aFolderOfOtherThingsIsNotWrittenInto() throws IOException {
-    Files.createDirectories(saved);
-    Files.writeString(saved.resolve("notes.txt"), "mine");
-    assertEquals(2, run("backup", saved.toString()));
-    assertTrue(captured.err().contains("is not empty and holds no backup"), captured.err());
-    assertEquals(2, run("backup", saved.resolve("notes.txt").toString()), captured.err());
   }
 
   @Test
@@ -337,6 +237,147 @@ class BackupCommandTest {
     assertTrue(captured.err().contains("cannot be reached"), captured.err());
   }
 
+  @Test
+  void eachRunMakesABackupOfItsOwnAndTheNewestIsRestored() throws IOException {
+    for (String value : List.of("1", "2", "3")) {
+      assertEquals(0, run("put", "key", value));
+      assertEquals(0, run("backup", saved.toString(), "--keep", "2"), captured.err());
+    }
+    assertTrue(captured.err().contains("Deleted the backup " + saved), captured.err());
+    assertEquals(0, run("restore", saved.toString(), "--list", "--json"));
+    assertEquals(2, json().size());
+    String older = saved.resolve(json().get(0).path("backup").asText()).toString();
+
+    assertEquals(0, run("restore", older, "--existing", "overwrite"), captured.err());
+    assertStore("key\t2");
+    assertEquals(0, run("restore", saved.toString(), "--existing", "overwrite"), captured.err());
+    assertStore("key\t3");
+
+    assertEquals(2, run("backup", older));
+    assertTrue(captured.err().contains("is itself a backup"), captured.err());
+  }
+
+  @Test
+  void aFileOfAnotherBackupIsSeen() throws IOException {
+    assertEquals(0, run("backup", saved.toString()), captured.err());
+    assertEquals(0, run("put", "one more", "x"));
+    Path other = folder.resolve("other");
+    assertEquals(0, run("backup", other.toString()), captured.err());
+    Files.write(recordFile(saved), Files.readAllBytes(recordFile(other)));
+
+    assertEquals(1, run("restore", saved.toString(), "--check"));
+    assertTrue(captured.err().contains("does not match the manifest"));
+  }
+
+  @Test
+  void oneKeyIsRestoredAndTheVerificationNamesTheOthers() throws IOException {
+    load(3, i -> "orders/" + List.of(17, 170, 18).get(i) + "\told");
+    assertEquals(0, run("backup", saved.toString()), captured.err());
+    load(2, i -> "orders/" + List.of(17, 170).get(i) + "\tnew");
+
+    assertEquals(1, run("restore", saved.toString(), "--key=orders/17", "--key=orders/1"));
+    assertTrue(captured.err().contains("the backup has no key 'orders/1'"), captured.err());
+    assertEquals(0, run("restore", saved.toString(), "--key=orders/17", "--existing=overwrite"));
+    assertStore("orders/17\told", "orders/170\tnew", "orders/18\told");
+
+    assertEquals(1, run("restore", saved.toString(), "--verify"));
+    assertTrue(captured.out().contains("\ndifferent orders/170\n"), captured.out());
+    assertEquals(1, run("restore", saved.toString(), "--verify", "--json"));
+    assertEquals("{\"different\":[\"orders/170\"]}", json().path("keys").toString());
+
+    assertEquals(0, run("restore", saved.toString(), "--key=orders/1", "--exact", "--yes"));
+    assertEquals(0, run("put", "orders/1", "new"));
+    assertEquals(0, run("restore", saved.toString(), "--key=orders/1", "--exact", "--yes"));
+    assertStore("orders/17\told", "orders/170\tnew", "orders/18\told");
+  }
+
+  @Test
+  void aPrefixIsPreviewedAndComesBackExactly() throws IOException {
+    load(
+        5,
+        i ->
+            List.of("a/changed", "a/deleted", "a/expiring", "a/same", "b/changed").get(i)
+                + "\told");
+    assertEquals(0, run("backup", saved.toString()), captured.err());
+    load(4, i -> List.of("a/added", "a/changed", "b/added", "b/changed").get(i) + "\tnew");
+    assertEquals(0, run("delete", "a/deleted"));
+    assertEquals(0, run("put", "a/expiring", "old", "--ttl=1h"));
+
+    assertEquals(2, run("restore", saved.toString(), "--prefix=a/", "--exact"));
+    assertEquals(0, run("restore", saved.toString(), "--prefix=a/", "--exact", "--dry-run"));
+    assertEquals(
+        List.of(
+            "change a/changed",
+            "change a/expiring",
+            "create a/deleted",
+            "delete a/added",
+            "would create 1 keys, change 2 that differ, and delete 1; nothing was written"),
+        captured.out().lines().sorted().toList());
+
+    assertEquals(
+        0,
+        run("restore", saved.toString(), "--prefix=a/", "--exact", "--yes", "--verify"),
+        captured.err());
+    assertStore(
+        "a/changed\told",
+        "a/deleted\told",
+        "a/expiring\told",
+        "a/same\told",
+        "b/added\tnew",
+        "b/changed\tnew");
+  }
+
+  @Test
+  void anExactRestoreSparesLocksAndWhatTheBackupDoesNotCover() throws IOException {
+    assertEquals(0, run("backup", saved.toString(), "--prefix=locks/"), captured.err());
+    load(2, i -> List.of("locks/door", "other").get(i) + "\tnew");
+    assertEquals(0, run("put", "locks/held", "me", "--ttl=1h"));
+
+    assertEquals(0, run("restore", saved.toString(), "--exact", "--yes"), captured.err());
+
+    assertEquals(0, run("delete", "locks/held"), "it was still there");
+    assertStore("other\tnew");
+  }
+
+  @Test
+  void surplusKeysAreFoundInSeveralPasses() throws IOException {
+    List<String> keys = IntStream.range(0, 200).mapToObj(i -> "key " + i).toList();
+    load(keys.size(), i -> keys.get(i) + "\tv");
+    Backup backup = ForeignBackup.write(saved, "small", keys.subList(0, 101), 0);
+    List<String> found = new ArrayList<>();
+
+    try (Trefoil store = Trefoil.builder().endpoints(List.of(URI.create(endpoint()))).build()) {
+      var surplus = new SurplusKeys(backup, Selection.of("", List.of(), ""), 101, store, 100);
+      for (var next = surplus.next(); next.isPresent(); next = surplus.next()) {
+        found.add(((RecordLine.Entry) next.get()).key().text());
+      }
+    }
+
+    assertEquals(keys.subList(101, 200), found.stream().sorted().toList());
+  }
+
+  @Test
+  void aClusterThatWasNeverClosedTakesNoRestoreThatWouldOpenIt() throws IOException {
+    ForeignBackup.write(saved, "small", "key");
+
+    assertEquals(1, run("restore", saved.toString(), "--open"));
+
+    assertTrue(captured.err().contains("does not wait for a restore"), captured.err());
+    RealNode.request().header("Trefoil-Restore", "true").put("/v1/kv/key").then().statusCode(409);
+    assertStore();
+  }
+
+  private void assertStore(String... records) {
+    assertEquals(0, run("list", "--values"), captured.err());
+    assertEquals(List.of(records), captured.out().lines().toList());
+  }
+
+  private static Path recordFile(Path target) throws IOException {
+    try (Stream<Path> all = Files.walk(target)) {
+      return all.filter(file -> file.toString().endsWith(".records.gz")).findAny().orElseThrow();
+    }
+  }
+
   /// Writes many keys by one command.
   ///
   /// @param line a key, a tab and a value
@@ -349,42 +390,6 @@ class BackupCommandTest {
   /// Other tests leave keys. Each backup and each restore would copy them.
   private void emptyStore() {
     assertEquals(0, run("delete", "--all"), captured.err());
-  }
-
-  /// Makes a finished backup look unfinished, and returns the id of a snapshot with the same keys.
-  private String interrupt() throws IOException {
-    String snapshot = RestAssured.post("/v1/snapshots").path("id");
-    JsonNode manifest = new ObjectMapper().readTree(saved.resolve("manifest.json").toFile());
-    Files.delete(saved.resolve("manifest.json"));
-    Files.writeString(
-        saved.resolve("begun.json"),
-        """
-        {"cluster": "small", "clusterId": "%s", "partitions": 256, "epoch": 1, "begun": "%s",
-         "snapshot": "%s"}
-        """
-            .formatted(
-                manifest.path("clusterId").asText(), manifest.path("begun").asText(), snapshot));
-    return snapshot;
-  }
-
-  private List<Path> recordFiles() throws IOException {
-    return list(".records");
-  }
-
-  /// Lets a restore start over.
-  private void forget() throws IOException {
-    for (Path file : list(".json")) {
-      if (file.getFileName().toString().startsWith("restore-")) {
-        Files.delete(file);
-      }
-    }
-  }
-
-  private List<Path> list(String ending) throws IOException {
-    try (Stream<Path> all = Files.list(saved)) {
-      return List.copyOf(
-          new TreeSet<>(all.filter(file -> file.toString().endsWith(ending)).toList()));
-    }
   }
 
   private int run(String... arguments) {

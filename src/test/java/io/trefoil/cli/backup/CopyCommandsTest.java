@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.cli.backup.file.ForeignBackup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What backup and restore do with several clusters, and with folders that lack something.
 class CopyCommandsTest {
 
-  private static final String STATE = "restore-00000000000000aa.json";
   private static final String SNAPSHOT = "0".repeat(32);
   private static final String PAGE = "/v1/snapshots/" + SNAPSHOT + "?prefix=&to=1&from=0";
 
@@ -58,78 +57,23 @@ class CopyCommandsTest {
     assertFalse(store.values().containsKey("/v1/kv/key"));
   }
 
-  @Test
-  void aFinishedBackupOfAnotherClusterIsNoSuccess() {
-    assertEquals(0, backup(store), captured.err());
-    assertEquals(1, backup(other));
-    assertTrue(captured.err().contains("holds a finished backup of cluster"), captured.err());
-  }
-
-  @Test
-  void aFinishedBackupWithoutOneOfItsFilesIsNoSuccess() throws IOException {
-    assertEquals(0, backup(store), captured.err());
-    Path records;
-    try (var files = Files.list(folder.resolve("saved"))) {
-      records = files.filter(file -> file.toString().endsWith(".records")).findAny().orElseThrow();
-    }
-    Files.delete(records);
-    assertEquals(1, backup(store));
-    assertTrue(captured.err().contains(records + " is missing"), captured.err());
-  }
-
-  @Test
-  void aFolderThatCannotBeWrittenIsRestoredAndTheUserIsTold() throws IOException {
-    ForeignBackup.write(folder, "small", "key");
-    // The progress cannot be written, whoever runs this test.
-    Files.createDirectory(folder.resolve(STATE + ".part"));
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("r-xr-xr-x"));
-    try {
-      assertEquals(0, restore(), captured.err());
-    } finally {
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-    assertTrue(captured.err().contains("cannot be written: if this restore"), captured.err());
-    assertTrue(store.values().containsKey("/v1/kv/key"));
-  }
-
-  @Test
-  void aContinuedRestoreCountsWhatItWroteBefore() throws IOException {
-    ForeignBackup.write(folder, "small", "key");
-    assertEquals(0, restore(), captured.err());
-    assertEquals(0, restore(), captured.err());
-    assertTrue(captured.out().startsWith("0 records written, 1 keys kept"), captured.out());
-
-    Files.writeString(
-        folder.resolve(STATE),
-        """
-        {"backup": "00000000000000ff 2026-11-23T00:00:00Z", "existing": "keep", "done": []}
-        """);
-    assertEquals(0, restore(), captured.err());
-    assertTrue(captured.out().startsWith("1 records written, 0 keys kept"), captured.out());
-  }
-
   @ParameterizedTest
   @CsvSource({
     "503, quorum-unavailable, none, 3",
     "503, outcome-unknown, unknown, 4",
     "413, value-too-large, none, 1"
   })
-  void aRestoreStopsAtTheFirstFailureAndTheNextOneContinuesThere(
+  void aRestoreStopsAtTheFirstFailureAndTheNextOneStartsOver(
       int status, String problem, String outcome, int exitCode) throws IOException {
     ForeignBackup.write(folder, "small", List.of("a", "b", "c"), 0);
     store.failingOperations().put("PUT b", Reply.problem(status, problem, outcome, "It failed."));
     assertEquals(exitCode, restore("--retry-timeout", "0"));
     assertTrue(captured.err().contains("key 'b': It failed. Missing: node-2"), captured.err());
-    assertFalse(store.values().containsKey("/v1/kv/c"));
 
     store.failingOperations().clear();
-    store
-        .failingOperations()
-        .put("PUT a", Reply.problem(403, "forbidden", "none", "It was sent again."));
-    store.values().put("/v1/kv/c", new byte[] {'x'});
+    store.values().keySet().removeIf(path -> path.startsWith("/v1/kv/"));
     assertEquals(0, restore(), captured.err());
-    assertTrue(captured.out().startsWith("2 records written, 1 keys kept"), captured.out());
-    assertFalse(Files.exists(folder.resolve(STATE)));
+    assertTrue(captured.out().startsWith("3 records written, 0 keys kept"), captured.out());
   }
 
   @Test
@@ -154,7 +98,6 @@ class CopyCommandsTest {
         .put("PUT a", Reply.problem(412, "precondition-failed", "refused", "-"));
     assertEquals(1, restore("--existing", "refuse"));
     assertTrue(captured.err().contains("key 'a' has a different value"), captured.err());
-    assertFalse(store.values().containsKey("/v1/kv/b"));
   }
 
   @Test
@@ -203,7 +146,20 @@ class CopyCommandsTest {
     assertEquals(3, backup(store));
 
     assertTrue(captured.err().contains("5 snapshots were lost"), captured.err());
-    assertFalse(Files.exists(folder.resolve("saved/manifest.json")));
+    assertFalse(Files.exists(folder.resolve("saved")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--open, --prefix=a",
+    "--key=a, --prefix=a",
+    "--exact, --existing=keep",
+    "--dry-run, --verify",
+    "--check, --open"
+  })
+  void optionsThatContradictEachOtherAreRefused(String one, String other) {
+    assertEquals(2, restore(one, other));
+    assertTrue(captured.err().contains("cannot be used with"), captured.err());
   }
 
   private int backup(FakeStore cluster) {
@@ -217,8 +173,12 @@ class CopyCommandsTest {
 
   private static FakeStore cluster(String id) throws IOException {
     FakeStore store = new FakeStore();
+    store.joinCluster(id);
     answer(store, "/v1/cluster", view(id, 1));
-    answer(store, "/v1/snapshots", "{\"id\": \"" + SNAPSHOT + "\", \"time\": \"now\"}");
+    answer(
+        store,
+        "/v1/snapshots",
+        "{\"id\": \"" + SNAPSHOT + "\", \"time\": \"2027-01-04T08:00:00Z\"}");
     answer(store, PAGE, "{\"records\": [], \"next\": null}");
     return store;
   }

@@ -10,7 +10,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
-import io.trefoil.cli.backup.ForeignBackup;
+import io.trefoil.cli.backup.file.ForeignBackup;
 import io.trefoil.client.Election;
 import io.trefoil.client.HeldLock;
 import io.trefoil.client.ListOptions;

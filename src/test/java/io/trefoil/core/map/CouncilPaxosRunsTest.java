@@ -131,7 +131,7 @@ final class CouncilPaxosRunsTest {
       random = new SplittableRandom(seed);
       this.rules = rules;
       map =
-          new GenesisSettings(5, new Partitions(1), 3, 4, ClusterVersion.OLDEST)
+          new GenesisSettings(5, new Partitions(1), 3, 4, ClusterVersion.OLDEST, false)
               .found(9, MEMBERS.subList(0, size));
       map.council().stream().sorted().forEach(id -> seats.add(new Seat(id)));
       seats.forEach(Seat::start);

@@ -49,6 +49,7 @@ import io.trefoil.core.map.protocol.MapWrite.CouncilVote;
 import io.trefoil.core.map.protocol.MapWrite.GenesisVote;
 import io.trefoil.core.map.protocol.PersistedVotes;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.ClusterVersion;
@@ -82,7 +83,7 @@ final class MapMachineTest {
   private static final List<Address> THEIR_SEEDS = List.of(EARLIER.address(), SELF.address());
 
   private static final GenesisSettings FOUNDING =
-      new GenesisSettings(2, new Partitions(4), 3, 2, ClusterVersion.OLDEST);
+      new GenesisSettings(2, new Partitions(4), 3, 2, ClusterVersion.OLDEST, false);
   private static final ClusterMap MAP = FOUNDING.found(77, List.of(SELF, OTHER));
   private static final MapBallot FIRST = new MapBallot(1, SELF.id());
   private static final MapBallot THEIRS = new MapBallot(5, OTHER.id());
@@ -424,7 +425,17 @@ final class MapMachineTest {
     ClusterMap second = moving(MAP, 3);
     var changed = new TreeMap<>(Map.of(4_096, second.replicaSet(3)));
     var delta =
-        new MapDelta(77, 1, 2, 3, MAP.members(), MAP.council(), changed, 0, ClusterVersion.OLDEST);
+        new MapDelta(
+            77,
+            1,
+            2,
+            3,
+            MAP.members(),
+            MAP.council(),
+            changed,
+            0,
+            ClusterVersion.OLDEST,
+            RestoreState.NONE);
     assertEquals(Optional.empty(), delta.applied(MAP));
     assertEquals(Optional.empty(), MapDelta.between(1, second).orElseThrow().applied(second));
   }
@@ -504,7 +515,7 @@ final class MapMachineTest {
   private static GenesisPromised unmappedAnswer(
       MapBallot ballot, MapMember by, List<Address> seeds) {
     return new GenesisPromised(
-        ballot, by, seeds, MapBallot.ZERO, Optional.empty(), ClusterVersion.OLDEST);
+        ballot, by, seeds, MapBallot.ZERO, Optional.empty(), ClusterVersion.OLDEST, false);
   }
 
   /// The map that follows, in which one partition has begun to move.

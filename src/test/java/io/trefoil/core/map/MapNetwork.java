@@ -131,7 +131,8 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     @Override
     protected MapMachine boot() {
       var genesis =
-          new GenesisSettings(seedAddresses.size(), new Partitions(8), 3, 4, ClusterVersion.OLDEST);
+          new GenesisSettings(
+              seedAddresses.size(), new Partitions(8), 3, 4, ClusterVersion.OLDEST, false);
       return new MapMachine(
           member(), genesis, policy, persistedVotes, map, this, rules, random.split());
     }

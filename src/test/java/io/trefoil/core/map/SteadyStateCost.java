@@ -68,7 +68,12 @@ final class SteadyStateCost implements NodeView {
         new MapMachine(
             map.member(map.council().getFirst()).orElseThrow(),
             new GenesisSettings(
-                3, map.partitions(), map.replication(), map.virtualNodes(), ClusterVersion.OLDEST),
+                3,
+                map.partitions(),
+                map.replication(),
+                map.virtualNodes(),
+                ClusterVersion.OLDEST,
+                false),
             MapPolicy.DEFAULT,
             PersistedVotes.NONE,
             Optional.of(map),
@@ -91,7 +96,8 @@ final class SteadyStateCost implements NodeView {
   private static void warmUp() {
     var nodes = IntStream.rangeClosed(1, 10).mapToObj(SteadyStateCost::member).toList();
     var map =
-        new GenesisSettings(3, new Partitions(16), 3, 8, ClusterVersion.OLDEST).found(1, nodes);
+        new GenesisSettings(3, new Partitions(16), 3, 8, ClusterVersion.OLDEST, false)
+            .found(1, nodes);
     var dead = new Liveness(map.members().getLast(), Presence.DEAD, 0, false);
     for (int i = 0; i < WARM_UP_CLUSTERS; i++) {
       new SteadyStateCost(map, i % 2 == 0 ? Optional.of(dead) : Optional.empty()).measure();
@@ -106,7 +112,8 @@ final class SteadyStateCost implements NodeView {
             new Partitions(partitions),
             3,
             ClusterMap.DEFAULT_VIRTUAL_NODES,
-            ClusterVersion.OLDEST);
+            ClusterVersion.OLDEST,
+            false);
     var map = settings.found(1, nodes.subList(0, members));
     var dead = new Liveness(map.members().getLast(), Presence.DEAD, 1_000_000_000, false);
     var joiner = new Liveness(nodes.getLast(), Presence.ALIVE, 0, false);

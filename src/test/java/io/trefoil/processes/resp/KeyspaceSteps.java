@@ -177,8 +177,7 @@ record KeyspaceSteps(RespCluster cluster) {
       redis.set("", "empty");
       long end = Instant.now().plus(Duration.ofDays(3_650)).getEpochSecond();
       redis.expireAt("", end);
-      assertEquals(
-          0, Retrying.run(console, "backup", "--resume", backup, node, token), console::err);
+      assertEquals(0, Retrying.run(console, "backup", backup, node, token), console::err);
       redis.flushDB();
       assertEquals(
           0, Retrying.run(console, "restore", backup, node, token, Retrying.OPTION), console::err);

@@ -36,6 +36,7 @@ public record DeclaredSetting(String key, Method method) {
           "cluster.seeds",
           "cluster.replication",
           "cluster.max-version",
+          "cluster.await-restore",
           "health-port",
           "peer.host",
           "peer.port",

@@ -3,6 +3,7 @@ package io.trefoil.runtime.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -345,6 +346,8 @@ class ClusterSummaryTest {
             1,
             13,
             List.of(),
+            Optional.of(RestoreState.Phase.NEVER_CLOSED),
+            Optional.empty(),
             partitions.moving() == 0,
             3,
             List.of(),

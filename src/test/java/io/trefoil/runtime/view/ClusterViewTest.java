@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.ReplicationHealth;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.Responsiveness;
@@ -55,6 +56,8 @@ class ClusterViewTest {
             0,
             0,
             List.of(),
+            Optional.of(RestoreState.Phase.NEVER_CLOSED),
+            Optional.empty(),
             false,
             0,
             List.of(),

@@ -35,7 +35,7 @@ class VirtualWireTest {
           new NodeMetadata("n1", new Address("10.0.0.1", 7400), "", 1, "", 2));
 
   private static final ClusterMap NEWER_MAP =
-      new GenesisSettings(1, new Partitions(1), 3, 1, ClusterVersion.NEWEST)
+      new GenesisSettings(1, new Partitions(1), 3, 1, ClusterVersion.NEWEST, false)
           .found(
               1, List.of(MapMember.active(new NodeId(1), "n1", "", 1, CLAIM.metadata().address())))
           .withVersion(ClusterVersion.NEWEST);

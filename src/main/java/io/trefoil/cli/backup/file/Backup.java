@@ -1,95 +1,59 @@
 package io.trefoil.cli.backup.file;
 
-import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.function.LongConsumer;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A finished backup, for reading.
 ///
-/// @param folder the folder of the backup
+/// @param folder its folder in the target, with a slash at its end; empty if it is the target
+///   itself
 /// @param manifest the description of its files
-public record Backup(Path folder, Manifest manifest) {
+public record Backup(BackupTarget target, String folder, Manifest manifest) {
 
-  /// Opens a backup.
+  /// Reads the manifest in a folder; empty if there is none.
   ///
-  /// @throws CommandFailedException if the folder has no finished backup
   /// @throws NewerFormatException if a newer program wrote it
   /// @throws DamagedBackupException if the manifest was changed or damaged
-  public static Backup open(Path folder) throws IOException {
-    if (Files.isRegularFile(folder) || Files.notExists(folder.resolve(Manifest.NAME))) {
-      throw new CommandFailedException(
-          ExitCode.USAGE,
-          folder + " holds no finished backup: " + whatItIs(folder) + ". Nothing was done.");
+  static Optional<Backup> in(BackupTarget target, String folder) throws IOException {
+    String name = folder + Manifest.NAME;
+    Optional<InputStream> found = target.get(name);
+    if (found.isEmpty()) {
+      return Optional.empty();
     }
-    return new Backup(folder, Manifest.read(folder));
+    try (InputStream content = found.get()) {
+      return Optional.of(new Backup(target, folder, Manifest.read(target.address(name), content)));
+    }
   }
 
-  private static String whatItIs(Path folder) {
-    if (!Files.isDirectory(folder)) {
-      return Files.exists(folder) ? "it is a file, not a folder" : "it does not exist";
-    }
-    return Files.exists(folder.resolve(BackupFolder.BEGUN))
-        ? "its backup is still running, or was interrupted"
-        : "it has no " + Manifest.NAME;
-  }
-
-  /// Reads all files and compares them with the manifest.
-  ///
-  /// @param records takes the number of records of each file
-  /// @return how many keys begin with the prefix
-  /// @throws DamagedBackupException if a file is missing or damaged
-  public long check(String prefix, LongConsumer records) throws IOException {
-    List<String> names =
-        PartitionRange.of(manifest.origin().partitions(), manifest.prefix()).stream()
-            .map(PartitionRange::fileName)
-            .toList();
-    if (!names.equals(manifest.files().stream().map(FileSummary::name).toList())) {
-      throw new DamagedBackupException(
-          "the manifest of " + folder + " does not list the files of all partitions");
-    }
-    requireFiles();
-    long selected = 0;
-    for (FileSummary expected : manifest.files()) {
-      selected += check(expected, prefix);
-      records.accept(expected.records());
-    }
-    return selected;
-  }
-
-  /// Checks that no file of the manifest is missing.
-  ///
-  /// @throws DamagedBackupException if one is
-  private void requireFiles() throws DamagedBackupException {
-    for (FileSummary expected : manifest.files()) {
-      Path file = folder.resolve(expected.name());
-      if (!Files.exists(file)) {
-        throw new DamagedBackupException(file + " is missing");
-      }
-    }
+  /// Its full address.
+  public String address() {
+    return target.address(folder);
   }
 
   /// Opens one of its files.
+  ///
+  /// @throws DamagedBackupException if the file is missing, or does not begin as it should
   public RecordsReader open(FileSummary file) throws IOException {
-    return new RecordsReader(folder.resolve(file.name()));
+    String address = target.address(folder + file.name());
+    InputStream content =
+        target
+            .get(folder + file.name())
+            .orElseThrow(() -> new DamagedBackupException(address + " is missing"));
+    return new RecordsReader(address, content, file, manifest.origin());
   }
 
-  private long check(FileSummary expected, String prefix) throws IOException {
-    Path file = folder.resolve(expected.name());
-    try (RecordsReader reader = open(expected)) {
-      long selected = 0;
-      for (var next = reader.next(); next.isPresent(); next = reader.next()) {
-        selected += next.get().key().text().startsWith(prefix) ? 1 : 0;
+  /// Reads all records, and compares the files with the manifest.
+  ///
+  /// @throws DamagedBackupException if a file is missing or damaged
+  public void forEach(Consumer<SavedRecord> action) throws IOException {
+    for (FileSummary file : manifest.files()) {
+      try (RecordsReader reader = open(file)) {
+        for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+          action.accept(next.get());
+        }
       }
-      if (!reader.isOf(manifest.origin())
-          || !reader.range().fileName().equals(expected.name())
-          || !reader.summary().equals(expected)) {
-        throw new DamagedBackupException(file + " does not match the manifest");
-      }
-      return selected;
     }
   }
 }

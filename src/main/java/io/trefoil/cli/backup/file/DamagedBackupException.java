@@ -1,7 +1,6 @@
 package io.trefoil.cli.backup.file;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 /// A file of a backup is damaged or missing.
 public final class DamagedBackupException extends IOException {
@@ -10,9 +9,9 @@ public final class DamagedBackupException extends IOException {
 
   /// Damage at a position in a file.
   ///
-  /// @param position the start of the damaged entry, in bytes
+  /// @param position the start of the damaged entry, in bytes of the uncompressed content
   /// @param what what is wrong; follows "at byte N:"
-  DamagedBackupException(Path file, long position, String what) {
+  DamagedBackupException(String file, long position, String what) {
     super("%s is damaged at byte %,d: %s".formatted(file, position, what));
   }
 

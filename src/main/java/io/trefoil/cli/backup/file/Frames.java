@@ -8,7 +8,8 @@ import java.util.zip.CRC32C;
 public final class Frames {
 
   /// The version of the format that this program writes. It can read this version and older ones.
-  static final int FORMAT = 1;
+  /// In format 1, the files are not compressed.
+  static final int FORMAT = 2;
 
   /// The size of the head before an entry.
   public static final int HEAD_BYTES = 2 * Integer.BYTES;

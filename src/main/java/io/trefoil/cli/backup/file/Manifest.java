@@ -6,23 +6,25 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.console.OneLine;
-import io.trefoil.files.AtomicFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The description of a backup. It is written last, so a backup with a manifest is complete.
 ///
+/// @param format the version of the format
 /// @param origin the cluster that was saved
 /// @param prefix only keys that begin with this text were saved
 /// @param firstEpoch the epoch of the cluster map at the start
 /// @param lastEpoch the epoch of the cluster map at the end
 /// @param begun the time of the snapshot, as ISO 8601
 /// @param finished the time of the end, as ISO 8601
-/// @param files the summaries of the files, in the order of their partitions
+/// @param files the summaries of the files
 public record Manifest(
+    int format,
     SourceCluster origin,
     String prefix,
     long firstEpoch,
@@ -61,7 +63,7 @@ public record Manifest(
   public ObjectNode json() {
     ObjectNode json =
         JSON.createObjectNode()
-            .put("format", Frames.FORMAT)
+            .put("format", format)
             .put("cluster", origin.cluster())
             .put("clusterId", origin.clusterId())
             .put("partitions", origin.partitions())
@@ -74,6 +76,9 @@ public record Manifest(
     if (!prefix.isEmpty()) {
       json.put("prefix", prefix);
     }
+    if (!origin.replaces().isEmpty()) {
+      json.put("replaces", origin.replaces());
+    }
     ArrayNode list = json.putArray("files");
     for (FileSummary file : files) {
       list.addObject()
@@ -85,21 +90,20 @@ public record Manifest(
     return json;
   }
 
-  /// Writes the manifest into a folder.
-  public void write(Path folder) throws IOException {
-    AtomicFile.write(
-        folder.resolve(NAME), JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json()));
+  /// The content of the manifest's file.
+  byte[] encode() throws IOException {
+    return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json());
   }
 
-  /// Reads the manifest of a folder.
+  /// Reads a manifest.
   ///
+  /// @param file its address, for messages
   /// @throws DamagedBackupException if it is not a valid manifest
   /// @throws NewerFormatException if a newer program wrote it
-  static Manifest read(Path folder) throws IOException {
-    Path file = folder.resolve(NAME);
+  static Manifest read(String file, InputStream content) throws IOException {
     JsonNode json;
     try {
-      json = JSON.readTree(Files.readAllBytes(file));
+      json = JSON.readTree(content);
     } catch (JacksonException e) {
       throw new DamagedBackupException(file + " is not JSON: " + e.getOriginalMessage());
     }
@@ -107,10 +111,19 @@ public record Manifest(
       throw new NewerFormatException(file, json.path("format").asInt());
     }
     Manifest manifest = of(json);
-    if (!JSON.readTree(JSON.writeValueAsBytes(manifest.json())).equals(json)) {
+    if (!JSON.readTree(manifest.encode()).equals(json) || !isTime(manifest.begun)) {
       throw new DamagedBackupException(file + " was changed after the backup");
     }
     return manifest;
+  }
+
+  private static boolean isTime(String text) {
+    try {
+      var _ = Instant.parse(text);
+      return true;
+    } catch (DateTimeParseException _) {
+      return false;
+    }
   }
 
   private static Manifest of(JsonNode json) {
@@ -124,10 +137,12 @@ public record Manifest(
               file.path("sha256").asText()));
     }
     return new Manifest(
+        json.path("format").asInt(),
         new SourceCluster(
             json.path("cluster").asText(),
             json.path("clusterId").asText(),
-            json.path("partitions").asInt()),
+            json.path("partitions").asInt(),
+            json.path("replaces").asText()),
         json.path("prefix").asText(),
         json.path("firstEpoch").asLong(),
         json.path("lastEpoch").asLong(),

@@ -1,7 +1,6 @@
 package io.trefoil.cli.backup.file;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 /// A backup was written by a newer version of this program.
 public final class NewerFormatException extends IOException {
@@ -9,7 +8,7 @@ public final class NewerFormatException extends IOException {
   private static final long serialVersionUID = 1L;
 
   /// A file of a newer format.
-  NewerFormatException(Path file, int format) {
+  NewerFormatException(String file, int format) {
     super(
         ("%s has format %d, but this version reads formats up to %d: use the version that"
                 + " wrote it, or a newer one")

@@ -6,16 +6,19 @@ import io.trefoil.cli.backup.proto.BackupProto.Head;
 import io.trefoil.cli.backup.proto.BackupProto.Saved;
 import io.trefoil.cli.backup.proto.BackupProto.Tail;
 import io.trefoil.core.model.Key;
+import io.trefoil.files.FileErrors;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /// Reads one file of a backup, and verifies all checksums.
@@ -23,33 +26,54 @@ public final class RecordsReader implements AutoCloseable {
 
   private static final int BUFFER = 1 << 16;
 
-  private final Path file;
+  private final String file;
+  private final FileSummary expected;
   private final MessageDigest digest = DigestUtils.getSha256Digest();
-  private final InputStream in;
-  private final Head head;
+  private final InputStream stored;
+  private InputStream in;
   private long position;
   private long records;
   private long bytes;
   private boolean ended;
 
-  /// Opens a file and reads its head.
+  /// Reads the head of a file.
   ///
-  /// @throws DamagedBackupException if the head is missing or damaged
-  public RecordsReader(Path file) throws IOException {
+  /// @param file its address, for messages
+  /// @param content is closed with this reader
+  /// @throws DamagedBackupException if the head is missing, damaged, or of another cluster
+  RecordsReader(String file, InputStream content, FileSummary expected, SourceCluster origin)
+      throws IOException {
     this.file = file;
-    this.in =
-        new DigestInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER), digest);
+    this.expected = expected;
+    this.stored = new DigestInputStream(content, digest);
+    this.in = stored;
     try {
-      this.head = readHead();
+      in =
+          new BufferedInputStream(
+              file.endsWith(RecordsWriter.SUFFIX) ? unzipped() : stored, BUFFER);
+      Head head = readHead();
+      if (!head.getCluster().equals(origin.cluster())
+          || !head.getClusterId().equals(origin.clusterId())) {
+        throw mismatch();
+      }
     } catch (IOException e) {
-      in.close();
+      close();
       throw e;
+    }
+  }
+
+  private InputStream unzipped() throws IOException {
+    try {
+      return new GZIPInputStream(stored, BUFFER);
+    } catch (ZipException | EOFException _) {
+      throw damage(0, "this is not the start of a backup file");
     }
   }
 
   /// The next record; empty at the end of the file.
   ///
-  /// @throws DamagedBackupException if the data at this position is not a valid record
+  /// @throws DamagedBackupException if the data at this position is not a valid record, or if the
+  ///   whole file is not the one that the manifest describes
   public Optional<SavedRecord> next() throws IOException {
     if (ended) {
       return Optional.empty();
@@ -64,23 +88,6 @@ public final class RecordsReader implements AutoCloseable {
       }
       case HEAD, BODY_NOT_SET -> throw damage(at, "this is not a record");
     };
-  }
-
-  /// The partitions in the file, by its head.
-  public PartitionRange range() {
-    return new PartitionRange(head.getFrom(), head.getTo());
-  }
-
-  /// Whether the file belongs to a cluster, by the name and id in its head.
-  public boolean isOf(SourceCluster origin) {
-    return head.getCluster().equals(origin.cluster())
-        && head.getClusterId().equals(origin.clusterId());
-  }
-
-  /// The summary of the file. Call it after the last record was read.
-  public FileSummary summary() {
-    return new FileSummary(
-        file.getFileName().toString(), records, bytes, HexFormat.of().formatHex(digest.digest()));
   }
 
   @Override
@@ -118,12 +125,20 @@ public final class RecordsReader implements AutoCloseable {
   }
 
   private byte[] read(int length, long at) throws IOException {
-    byte[] read = in.readNBytes(length);
+    byte[] read = readAtMost(length, at);
     position += read.length;
     if (read.length < length) {
       throw damage(at, "the file ends in the middle of a record");
     }
     return read;
+  }
+
+  private byte[] readAtMost(int length, long at) throws IOException {
+    try {
+      return in.readNBytes(length);
+    } catch (ZipException | EOFException e) {
+      throw damage(at, "it cannot be decompressed (" + FileErrors.reason(e) + ")");
+    }
   }
 
   private SavedRecord saved(Saved saved, long at) throws DamagedBackupException {
@@ -149,10 +164,19 @@ public final class RecordsReader implements AutoCloseable {
           at,
           "the file has %,d records, but should have %,d".formatted(records, tail.getRecords()));
     }
-    if (in.read() >= 0) {
+    if (readAtMost(1, at).length > 0) {
       throw damage(position, "there is data after the last record");
     }
+    stored.transferTo(OutputStream.nullOutputStream());
+    String sha256 = HexFormat.of().formatHex(digest.digest());
+    if (!expected.equals(new FileSummary(expected.name(), records, bytes, sha256))) {
+      throw mismatch();
+    }
     ended = true;
+  }
+
+  private DamagedBackupException mismatch() {
+    return new DamagedBackupException(file + " does not match the manifest");
   }
 
   private DamagedBackupException damage(long at, String what) {

@@ -1,67 +1,48 @@
 package io.trefoil.cli.backup.file;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.cli.backup.proto.BackupProto.Entry;
 import io.trefoil.cli.backup.proto.BackupProto.Head;
 import io.trefoil.cli.backup.proto.BackupProto.Saved;
 import io.trefoil.cli.backup.proto.BackupProto.Tail;
-import io.trefoil.files.AtomicFile;
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
+import java.nio.ByteBuffer;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/// Writes one file of a backup. The file gets its final name only when it is complete and synced.
-public final class RecordsWriter implements AutoCloseable {
+/// Builds one file of a backup in memory. For one thread at a time.
+final class RecordsWriter {
 
-  private static final int BUFFER = 1 << 16;
+  /// The end of a file's name.
+  static final String SUFFIX = ".records.gz";
 
-  private final Path file;
-  private final FileChannel channel;
-  private final MessageDigest digest = DigestUtils.getSha256Digest();
-  private final OutputStream out;
+  /// A file is full when it has this many bytes before compression.
+  private static final int FULL_BYTES = 8 << 20;
 
-  @GuardedBy("this")
+  private static final int SAMPLE_BYTES = 1 << 16;
+
+  private final ByteBuffer frames = ByteBuffer.allocate(FULL_BYTES + Frames.MAX_BYTES);
   private long records;
-
-  @GuardedBy("this")
   private long bytes;
 
-  private RecordsWriter(Path file, FileChannel channel) {
-    this.file = file;
-    this.channel = channel;
-    this.out =
-        new DigestOutputStream(
-            new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER), digest);
-  }
-
-  /// Starts a file. An incomplete one from an interrupted backup is replaced.
-  public static RecordsWriter create(Path file, SourceCluster origin, PartitionRange partitionRange)
-      throws IOException {
-    FileChannel channel = AtomicFile.create(file);
-    RecordsWriter writer = new RecordsWriter(file, channel);
+  RecordsWriter(SourceCluster origin) {
     Head head =
         Head.newBuilder()
             .setFormat(Frames.FORMAT)
             .setCluster(origin.cluster())
             .setClusterId(origin.clusterId())
-            .setFrom(partitionRange.from())
-            .setTo(partitionRange.to())
             .build();
-    writer.write(Entry.newBuilder().setHead(head).build());
-    return writer;
+    write(Entry.newBuilder().setHead(head).build());
   }
 
-  /// Adds a record. Safe for many threads.
-  public synchronized void add(SavedRecord saved) throws IOException {
+  boolean isFull() {
+    return frames.position() >= FULL_BYTES;
+  }
+
+  /// Adds a record to a file that is not full.
+  void add(SavedRecord saved) {
     records++;
     bytes += saved.bytes();
     Saved entry =
@@ -75,28 +56,41 @@ public final class RecordsWriter implements AutoCloseable {
     write(Entry.newBuilder().setSaved(entry).build());
   }
 
-  /// Completes the file and gives it its final name.
-  public synchronized FileSummary finish() throws IOException {
-    Tail tail = Tail.newBuilder().setRecords(records).setBytes(bytes).build();
-    write(Entry.newBuilder().setTail(tail).build());
-    out.flush();
-    channel.force(true);
-    channel.close();
-    AtomicFile.rename(file);
-    String sha256 = HexFormat.of().formatHex(digest.digest());
-    return new FileSummary(file.getFileName().toString(), records, bytes, sha256);
+  /// Completes the file, and stores it.
+  ///
+  /// @param folder the folder of the backup in the target, with a slash at its end
+  FileSummary store(BackupTarget target, String folder, String name) throws IOException {
+    write(
+        Entry.newBuilder().setTail(Tail.newBuilder().setRecords(records).setBytes(bytes)).build());
+    byte[] content =
+        gzip(
+            frames.position(),
+            isWorthCompressing() ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+    target.put(folder + name, content);
+    return new FileSummary(name, records, bytes, DigestUtils.sha256Hex(content));
   }
 
-  /// Deletes the file, unless it was completed.
-  @Override
-  public void close() throws IOException {
-    channel.close();
-    Files.deleteIfExists(AtomicFile.temporary(file));
+  /// Data that hardly shrinks is also the slowest to compress.
+  private boolean isWorthCompressing() throws IOException {
+    int sample = Math.min(frames.position(), SAMPLE_BYTES);
+    return gzip(sample, Deflater.BEST_SPEED).length < sample * 2 / 3;
   }
 
-  private void write(Entry entry) throws IOException {
+  private byte[] gzip(int length, int level) throws IOException {
+    var compressed = new ByteArrayOutputStream(length + SAMPLE_BYTES);
+    try (var out =
+        new GZIPOutputStream(compressed, SAMPLE_BYTES) {
+          {
+            def.setLevel(level);
+          }
+        }) {
+      out.write(frames.array(), 0, length);
+    }
+    return compressed.toByteArray();
+  }
+
+  private void write(Entry entry) {
     byte[] encoded = entry.toByteArray();
-    out.write(Frames.head(encoded));
-    out.write(encoded);
+    frames.put(Frames.head(encoded)).put(encoded);
   }
 }

@@ -5,4 +5,5 @@ package io.trefoil.cli.backup.file;
 /// @param cluster its name
 /// @param clusterId its id, drawn when it was founded: 16 hexadecimal digits
 /// @param partitions the number of its partitions
-public record SourceCluster(String cluster, String clusterId, int partitions) {}
+/// @param replaces the id of the cluster that it was restored in place of; empty text for none
+public record SourceCluster(String cluster, String clusterId, int partitions, String replaces) {}

@@ -16,6 +16,7 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
+import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Pull;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
@@ -109,7 +110,7 @@ public final class Genesis {
     this.self = self;
     this.me = new Peer(self.id(), self.address());
     this.seeds = new GenesisSeeds(self, genesisSettings.seeds());
-    this.genesisAcceptor = new GenesisAcceptor(self, genesisSettings.maxVersion(), vote);
+    this.genesisAcceptor = new GenesisAcceptor(self, genesisSettings, vote);
     this.genesisProposer = new GenesisProposer(self, genesisSettings, vote.promised(), random);
     this.question = question;
     this.rounds = new RoundLimit(vote.promised());
@@ -156,7 +157,8 @@ public final class Genesis {
                 ("the node at %s has a map of this cluster and is asked for it. If it is gone for"
                         + " good, restart this node")
                     .formatted(peer.address()))
-        .or(seeds::failureReason);
+        .or(seeds::failureReason)
+        .or(genesisProposer::failureReason);
   }
 
   /// A period has passed without a map.
@@ -191,6 +193,7 @@ public final class Genesis {
           ReportAnswer _,
           ChangeStatus _,
           Replicate _,
+          Open _,
           MayStop _,
           Survey _,
           Surveyed _,

@@ -1,5 +1,6 @@
 package io.trefoil.core.map.consensus;
 
+import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapBallot;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage;
@@ -22,12 +23,12 @@ import java.util.Optional;
 final class GenesisAcceptor {
 
   private final MapMember self;
-  private final int maxVersion;
+  private final GenesisSettings settings;
   private GenesisVote vote;
   private boolean dirty;
 
-  GenesisAcceptor(MapMember self, int maxVersion, GenesisVote vote) {
-    this.maxVersion = maxVersion;
+  GenesisAcceptor(MapMember self, GenesisSettings settings, GenesisVote vote) {
+    this.settings = settings;
     this.self = self;
     this.vote = vote;
   }
@@ -49,13 +50,25 @@ final class GenesisAcceptor {
       change(new GenesisVote(ballot, vote.accepted(), vote.proposal()));
     }
     return new GenesisPromised(
-        ballot, self, genesisPrepare.seeds(), vote.accepted(), vote.proposal(), maxVersion);
+        ballot,
+        self,
+        genesisPrepare.seeds(),
+        vote.accepted(),
+        vote.proposal(),
+        settings.maxVersion(),
+        settings.awaitsRestore());
   }
 
   /// The answer that promises nothing, and only says that there is no map here.
   GenesisPromised nothingKnown(List<Address> seeds) {
     return new GenesisPromised(
-        MapBallot.ZERO, self, seeds, MapBallot.ZERO, Optional.empty(), maxVersion);
+        MapBallot.ZERO,
+        self,
+        seeds,
+        MapBallot.ZERO,
+        Optional.empty(),
+        settings.maxVersion(),
+        settings.awaitsRestore());
   }
 
   /// Accepts under the promised ballot. Empty for a higher ballot: the proposer has the promise of

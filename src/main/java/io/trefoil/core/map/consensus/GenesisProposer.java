@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccepted;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import java.util.Comparator;
@@ -133,8 +134,7 @@ final class GenesisProposer {
     if (GenesisSeeds.sameIds(members).isPresent()) {
       return;
     }
-    int version = answers.stream().mapToInt(GenesisPromised::maxVersion).min().orElseThrow();
-    var map = acceptedBefore(answers).or(() -> found(members, version));
+    var map = acceptedBefore(answers).or(() -> found(members, answers));
     if (map.isPresent()) {
       proposal = Optional.of(new GenesisAccept(ballot, map.get()));
       members.stream().map(MapMember::id).forEach(promisers::add);
@@ -148,9 +148,32 @@ final class GenesisProposer {
         .flatMap(GenesisPromised::proposal);
   }
 
-  private Optional<ClusterMap> found(List<MapMember> members, int version) {
-    return GenesisSeeds.sameNames(members).isPresent()
-        ? Optional.empty()
-        : Optional.of(genesisSettings.found(random.nextLong(), members).withVersion(version));
+  /// One seed that awaits a restore is enough to close the cluster. If the setting was forgotten on
+  /// another seed, clients must still not find an empty store.
+  private Optional<ClusterMap> found(List<MapMember> members, List<GenesisPromised> answers) {
+    if (GenesisSeeds.sameNames(members).isPresent() || failureReason().isPresent()) {
+      return Optional.empty();
+    }
+    int version = answers.stream().mapToInt(GenesisPromised::maxVersion).min().orElseThrow();
+    return Optional.of(
+        genesisSettings
+            .found(random.nextLong(), members)
+            .withVersion(version)
+            .withRestoreState(isClosed() ? RestoreState.CLOSED : RestoreState.NONE));
+  }
+
+  private boolean isClosed() {
+    return promises.values().stream().anyMatch(GenesisPromised::awaitsRestore);
+  }
+
+  /// Why the seeds that have promised cannot found a cluster together; empty if they can.
+  Optional<String> failureReason() {
+    return promises.values().stream()
+        .filter(seed -> isClosed() && seed.maxVersion() < RestoreState.VERSION)
+        .findFirst()
+        .map(
+            seed ->
+                "trefoil.cluster.await-restore needs cluster version %d, but the seed %s allows only %d"
+                    .formatted(RestoreState.VERSION, seed.self().name(), seed.maxVersion()));
   }
 }

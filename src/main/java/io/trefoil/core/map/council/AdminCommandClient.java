@@ -60,6 +60,7 @@ public final class AdminCommandClient {
           new ChangeStatus(number, name, MemberStatus.LOST, nonce);
       case Command.SetReplication(long number, int replicas) ->
           new Replicate(number, replicas, nonce);
+      case Command.Open(long number, long replaces) -> new MapMessage.Open(number, replaces, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->
           new MayStop(number, name, nonce, isDryRun);
       case Command.Survey(long number, int partition, boolean withConditions) ->

@@ -24,6 +24,7 @@ import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
+import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Report;
@@ -306,6 +307,16 @@ public final class Council {
         turn);
   }
 
+  /// Handles an admin command that opens the cluster, in the same way.
+  public void adminCommand(Peer from, Open command, MapTurn turn) {
+    answer(
+        from,
+        command.number(),
+        command.nonce(),
+        () -> pendingCommands.heard(from.id(), command, map.get(), turn.nanos()),
+        turn);
+  }
+
   /// Answers whether a member may be stopped for a while.
   public void mayStop(Peer from, MayStop question, MapTurn turn) {
     answer(
@@ -393,6 +404,7 @@ public final class Council {
     var unfinished = paxos.unfinished();
     if (steward(inForce).equals(self)) {
       return unfinished
+          .or(() -> pendingCommands.opened(inForce))
           .or(() -> nextMap(inForce, turn))
           .or(() -> joins.next(plannerInput(inForce, turn.nanos()), summary(), turn.nanos()))
           .or(() -> VersionPlanner.next(inForce, snapshot));

@@ -4,7 +4,9 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
+import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
@@ -20,9 +22,9 @@ import java.util.stream.Stream;
 /// asked repeats a command until then, also to another steward. When it gives up, the operator is
 /// told so, and the steward forgets the command.
 ///
-/// Of different commands about a member, or about the number of replicas, the last one counts. The
-/// others are refused when they are repeated: an operator who takes a command back must not see it
-/// carried out later.
+/// Of different commands about a member, the number of replicas or the opening, the last one
+/// counts. The others are refused when they are repeated: an operator who takes a command back must
+/// not see it carried out later.
 public final class PendingAdminCommands {
 
   /// A command that was not repeated for this long is forgotten: ten repetitions were due.
@@ -32,10 +34,12 @@ public final class PendingAdminCommands {
   static final int MAX_PENDING = 1_000;
 
   private static final String REPLICAS = "the number of replicas";
+  private static final String OPENING = "the opening of the cluster";
 
   private final TreeMap<String, MemberStatus> byName = new TreeMap<>();
   private final Map<Given, Heard> heard = new LinkedHashMap<>();
   private OptionalInt replicas = OptionalInt.empty();
+  private Optional<Open> opening = Optional.empty();
 
   /// @param by the node that repeats the command
   private record Given(NodeId by, long number) {}
@@ -56,6 +60,16 @@ public final class PendingAdminCommands {
     return replicas.orElse(map.replication());
   }
 
+  /// The next map, which differs only in its restore state; empty if no command asks for one.
+  public Optional<ClusterMap> opened(ClusterMap map) {
+    return opening
+        .map(command -> map.restoreState().opened(command.replaces()))
+        .filter(state -> !state.equals(map.restoreState()))
+        .map(
+            state ->
+                map.next(map.members(), map.council(), map.replicaSets()).withRestoreState(state));
+  }
+
   /// The status that each member should get, by member name.
   public Map<String, MemberStatus> byName() {
     return byName;
@@ -69,6 +83,7 @@ public final class PendingAdminCommands {
     if (!subjects.contains(REPLICAS)) {
       replicas = OptionalInt.empty();
     }
+    opening = opening.filter(_ -> subjects.contains(OPENING));
   }
 
   /// Takes a command, for the first time or again.
@@ -117,6 +132,31 @@ public final class PendingAdminCommands {
     remember(given, new Heard(REPLICAS, Integer.toString(command.replicas()), nanos, false));
     replicas = isFulfilled ? OptionalInt.empty() : OptionalInt.of(command.replicas());
     return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
+  }
+
+  /// The same for a command that opens the cluster.
+  public Optional<Answered> heard(NodeId by, Open command, ClusterMap map, long nanos) {
+    var given = new Given(by, command.number());
+    if (!heard.containsKey(given) && heard.size() >= MAX_PENDING) {
+      return Optional.empty();
+    }
+    var refusal = replacement(given).or(() -> refusal(command, map));
+    if (refusal.isPresent()) {
+      return Optional.of(new Answered(command.number(), refusal));
+    }
+    remember(given, new Heard(OPENING, Long.toString(command.replaces()), nanos, false));
+    boolean isFulfilled = map.restoreState().opened(command.replaces()).equals(map.restoreState());
+    opening = Optional.of(command).filter(_ -> !isFulfilled);
+    return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
+  }
+
+  /// The sender has checked the version, but its map may be ahead of the steward's.
+  private static Optional<String> refusal(Open command, ClusterMap map) {
+    if (map.version() < RestoreState.VERSION) {
+      return Optional.of("the steward does not know yet that the cluster's version has risen");
+    }
+    return Optional.of("a cluster cannot replace itself")
+        .filter(_ -> command.replaces() == map.clusterId());
   }
 
   private Optional<String> replacement(Given given) {

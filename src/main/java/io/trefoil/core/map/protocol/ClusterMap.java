@@ -23,6 +23,7 @@ import java.util.Optional;
 /// @param replicaSets one for each partition, by its number
 /// @param forced the epoch of the last map that an operator forced without a council; 0 for never
 /// @param version the [ClusterVersion]: what nodes may send to each other, and write to their disks
+/// @param restoreState whether the cluster waits for its restore
 public record ClusterMap(
     long clusterId,
     long epoch,
@@ -33,7 +34,8 @@ public record ClusterMap(
     List<NodeId> council,
     List<ReplicaSet> replicaSets,
     long forced,
-    int version) {
+    int version,
+    RestoreState restoreState) {
 
   /// Number of replicas of each key by default.
   public static final int DEFAULT_REPLICATION = 3;
@@ -71,7 +73,8 @@ public record ClusterMap(
         council,
         replicaSets,
         0,
-        ClusterVersion.OLDEST);
+        ClusterVersion.OLDEST,
+        RestoreState.NONE);
   }
 
   /// Why an operator cannot choose this number of replicas; empty if that is possible.
@@ -144,11 +147,26 @@ public record ClusterMap(
         deciders,
         sets,
         forced,
-        version);
+        version,
+        restoreState);
   }
 
   /// The same map with another number of replicas. The replica sets move there in later maps.
   public ClusterMap withReplication(int replicas) {
+    return with(replicas, version, restoreState);
+  }
+
+  /// The same map with another [ClusterVersion].
+  public ClusterMap withVersion(int other) {
+    return with(replication, other, restoreState);
+  }
+
+  /// The same map with another restore state.
+  public ClusterMap withRestoreState(RestoreState other) {
+    return with(replication, version, other);
+  }
+
+  private ClusterMap with(int replicas, int otherVersion, RestoreState otherState) {
     return new ClusterMap(
         clusterId,
         epoch,
@@ -159,22 +177,8 @@ public record ClusterMap(
         council,
         replicaSets,
         forced,
-        version);
-  }
-
-  /// The same map with another [ClusterVersion].
-  public ClusterMap withVersion(int other) {
-    return new ClusterMap(
-        clusterId,
-        epoch,
-        partitions,
-        replication,
-        virtualNodes,
-        members,
-        council,
-        replicaSets,
-        forced,
-        other);
+        otherVersion,
+        otherState);
   }
 
   /// This map after the changes of a delta.
@@ -191,7 +195,8 @@ public record ClusterMap(
         delta.council(),
         sets,
         delta.forced(),
-        delta.version());
+        delta.version(),
+        delta.restoreState());
   }
 
   /// The same map with another council, at a higher epoch, forced by an operator. The replica sets
@@ -216,7 +221,8 @@ public record ClusterMap(
         deciders,
         sets,
         later,
-        version);
+        version,
+        restoreState);
   }
 
   /// A short form for logs, without the replica sets.

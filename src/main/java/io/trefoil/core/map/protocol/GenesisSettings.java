@@ -18,8 +18,14 @@ import java.util.List;
 /// @param replication replicas of each key, 1 or more
 /// @param virtualNodes number of virtual nodes per unit of weight, 1 or more
 /// @param maxVersion the newest cluster version that this seed allows
+/// @param awaitsRestore whether this seed wants the cluster to begin closed
 public record GenesisSettings(
-    int seeds, Partitions partitions, int replication, int virtualNodes, int maxVersion) {
+    int seeds,
+    Partitions partitions,
+    int replication,
+    int virtualNodes,
+    int maxVersion,
+    boolean awaitsRestore) {
 
   /// The largest council. Five members survive two failures; more would only decide more slowly.
   public static final int MAX_COUNCIL = 5;

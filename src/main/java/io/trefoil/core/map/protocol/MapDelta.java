@@ -20,6 +20,7 @@ import java.util.TreeMap;
 /// @param changed the replica sets that changed after `base`, by partition
 /// @param forced as in [ClusterMap]
 /// @param version as in [ClusterMap]
+/// @param restoreState as in [ClusterMap]
 public record MapDelta(
     long clusterId,
     long base,
@@ -29,7 +30,8 @@ public record MapDelta(
     List<NodeId> council,
     SortedMap<Integer, ReplicaSet> changed,
     long forced,
-    int version) {
+    int version,
+    RestoreState restoreState) {
 
   /// The changes to a map since an earlier epoch. Empty if that epoch is not earlier, or if a
   /// council was forced after it: then another council may have decided maps in between, and a node
@@ -55,7 +57,8 @@ public record MapDelta(
             map.council(),
             changed,
             map.forced(),
-            map.version()));
+            map.version(),
+            map.restoreState()));
   }
 
   /// The later map. Empty if the earlier one is not the map that the delta was made from, or if the

@@ -48,13 +48,15 @@ public sealed interface MapMessage {
   /// @param accepted the ballot of `proposal`; [MapBallot#ZERO] without one
   /// @param proposal the map that the sender has accepted; it must be proposed again
   /// @param maxVersion the newest cluster version that the sender allows
+  /// @param awaitsRestore whether the sender wants the cluster to begin closed
   record GenesisPromised(
       MapBallot ballot,
       MapMember self,
       List<Address> seeds,
       MapBallot accepted,
       Optional<ClusterMap> proposal,
-      int maxVersion)
+      int maxVersion,
+      boolean awaitsRestore)
       implements OfGenesis {}
 
   /// Answers [GenesisPrepare] and [GenesisAccept]: a higher ballot was promised.
@@ -200,6 +202,13 @@ public sealed interface MapMessage {
   /// @param nonce as in [ChangeStatus]
   record Replicate(long number, int replicas, long nonce) implements MapMessage {}
 
+  /// To the steward, for an operator: serve clients.
+  ///
+  /// @param number counts the sender's commands
+  /// @param replaces as in [RestoreState#opened]
+  /// @param nonce as in [ChangeStatus]
+  record Open(long number, long replaces, long nonce) implements MapMessage {}
+
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
   /// @param number counts the sender's commands
@@ -230,7 +239,7 @@ public sealed interface MapMessage {
       List<PartitionCondition> conditions)
       implements MapMessage {}
 
-  /// Answers [ChangeStatus], [Replicate] and [MayStop].
+  /// Answers [ChangeStatus], [Replicate], [Open] and [MayStop].
   ///
   /// @param refusal the message of a refusal; empty when a map has fulfilled the admin command
   record Answered(long number, Optional<String> refusal) implements MapMessage {}

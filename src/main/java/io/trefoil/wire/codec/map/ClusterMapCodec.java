@@ -4,6 +4,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Encodes and decodes the cluster map. Members are listed once; everything else refers to them by
 /// their index in that list.
@@ -36,6 +38,7 @@ public final class ClusterMapCodec {
             .setVirtualNodes(map.virtualNodes())
             .setForced(map.forced())
             .setVersion(encodeVersion(map.version()));
+    encode(map.restoreState()).ifPresent(wire::setRestoreState);
     map.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = placesOf(map.members());
     wire.addAllCouncil(places(map.council(), places));
@@ -84,7 +87,25 @@ public final class ClusterMapCodec {
         council(wire.getCouncilList(), ids),
         new ReplicaSetsReader(wire, ids).read(),
         ModelCodec.epoch(wire.getForced()),
-        supportedVersion(wire.getVersion()));
+        supportedVersion(wire.getVersion()),
+        decode(wire.getRestoreState()));
+  }
+
+  /// Encodes a restore state. The usual one is left out, because version 12 has no such field.
+  static Optional<MapProto.RestoreState> encode(RestoreState state) {
+    return state.equals(RestoreState.NONE)
+        ? Optional.empty()
+        : Optional.of(
+            MapProto.RestoreState.newBuilder()
+                .setPhase(state.phase().ordinal())
+                .setReplaces(state.replaces())
+                .build());
+  }
+
+  static RestoreState decode(MapProto.RestoreState wire) throws UndecodableException {
+    RestoreState.Phase[] phases = RestoreState.Phase.values();
+    unless(wire.getPhase() >= 0 && wire.getPhase() < phases.length, "restore-state");
+    return new RestoreState(phases[wire.getPhase()], wire.getReplaces());
   }
 
   /// Encodes a cluster version. 12 is left out, because nodes of that version have no such field.

@@ -69,6 +69,7 @@ public final class MapCodec {
       case ChangeStatus command -> wire.setChangeStatus(encode(command));
       case Answered answered -> wire.setAnswered(encode(answered));
       case Replicate command -> wire.setReplicate(SurveyCodec.encode(command));
+      case MapMessage.Open command -> wire.setOpen(SurveyCodec.encode(command));
       case MayStop question -> wire.setMayStop(SurveyCodec.encode(question));
       case Survey question -> wire.setSurvey(SurveyCodec.encode(question));
       case Surveyed surveyed -> wire.setSurveyed(SurveyCodec.encode(surveyed));
@@ -108,6 +109,7 @@ public final class MapCodec {
       case CHANGE_STATUS -> decode(wire.getChangeStatus());
       case ANSWERED -> decode(wire.getAnswered());
       case REPLICATE -> SurveyCodec.decode(wire.getReplicate());
+      case OPEN -> SurveyCodec.decode(wire.getOpen());
       case MAY_STOP -> SurveyCodec.decode(wire.getMayStop());
       case SURVEY -> SurveyCodec.decode(wire.getSurvey());
       case SURVEYED -> SurveyCodec.decode(wire.getSurveyed());
@@ -204,6 +206,7 @@ public final class MapCodec {
             .setSelf(encode(genesisPromised.self()))
             .setAccepted(encode(genesisPromised.accepted()))
             .setMaxVersion(ClusterMapCodec.encodeVersion(genesisPromised.maxVersion()))
+            .setAwaitsRestore(genesisPromised.awaitsRestore())
             .addAllSeeds(genesisPromised.seeds().stream().map(ModelCodec::encode).toList());
     genesisPromised.proposal().ifPresent(map -> wire.setProposal(ClusterMapCodec.encode(map)));
     return wire.build();
@@ -216,7 +219,8 @@ public final class MapCodec {
         addresses(wire.getSeedsList()),
         decode(wire.getAccepted()),
         proposal(wire.hasProposal(), wire.getProposal()),
-        ClusterMapCodec.decodeVersion(wire.getMaxVersion()));
+        ClusterMapCodec.decodeVersion(wire.getMaxVersion()),
+        wire.getAwaitsRestore());
   }
 
   private static List<Address> addresses(List<ModelProto.Address> wire)

@@ -30,6 +30,7 @@ final class MapDeltaCodec {
             .setReplication(delta.replication())
             .setForced(delta.forced())
             .setVersion(ClusterMapCodec.encodeVersion(delta.version()));
+    ClusterMapCodec.encode(delta.restoreState()).ifPresent(wire::setRestoreState);
     delta.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
     var places = ClusterMapCodec.placesOf(delta.members());
     wire.addAllCouncil(ClusterMapCodec.places(delta.council(), places));
@@ -57,7 +58,8 @@ final class MapDeltaCodec {
         ClusterMapCodec.council(wire.getCouncilList(), ids),
         changed(wire, ids),
         ModelCodec.epoch(wire.getForced()),
-        ClusterMapCodec.supportedVersion(wire.getVersion()));
+        ClusterMapCodec.supportedVersion(wire.getVersion()),
+        ClusterMapCodec.decode(wire.getRestoreState()));
   }
 
   private static SortedMap<Integer, ReplicaSet> changed(Advanced wire, List<NodeId> ids)

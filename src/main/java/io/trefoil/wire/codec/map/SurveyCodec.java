@@ -3,6 +3,7 @@ package io.trefoil.wire.codec.map;
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
+import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
@@ -31,6 +32,18 @@ final class SurveyCodec {
 
   static Replicate decode(MapProto.Replicate wire) {
     return new Replicate(wire.getNumber(), wire.getReplicas(), wire.getNonce());
+  }
+
+  static MapProto.Open encode(Open command) {
+    return MapProto.Open.newBuilder()
+        .setNumber(command.number())
+        .setReplaces(command.replaces())
+        .setNonce(command.nonce())
+        .build();
+  }
+
+  static Open decode(MapProto.Open wire) {
+    return new Open(wire.getNumber(), wire.getReplaces(), wire.getNonce());
   }
 
   static MapProto.MayStop encode(MayStop question) {

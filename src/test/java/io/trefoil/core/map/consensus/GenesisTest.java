@@ -236,12 +236,12 @@ final class GenesisTest {
     var older =
         accepted(
             4,
-            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST)
+            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST, false)
                 .found(44, members));
     var newer =
         accepted(
             9,
-            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST)
+            new GenesisSettings(3, new Partitions(8), 3, 4, ClusterVersion.OLDEST, false)
                 .found(99, members));
     network.site(2).persistedVotes = new PersistedVotes(older, CouncilVote.NONE, List.of());
     network.site(3).persistedVotes = new PersistedVotes(newer, CouncilVote.NONE, List.of());
@@ -293,7 +293,8 @@ final class GenesisTest {
             network.seedAddresses(),
             MapBallot.ZERO,
             Optional.empty(),
-            ClusterVersion.OLDEST);
+            ClusterVersion.OLDEST,
+            false);
     network.deliver(new Packet<>(network.site(3).peer(), network.site(1).peer(), 0, promise));
     network.run(1_000);
     assertEquals(ballot, network.site(1).persistedVotes.genesis().promised());

@@ -31,7 +31,8 @@ final class LeaseGrantsTest {
   private static final List<MapMember> MEMBERS =
       IntStream.rangeClosed(1, 5).mapToObj(LeaseGrantsTest::member).toList();
   private static final ClusterMap MAP =
-      new GenesisSettings(5, new Partitions(1), 3, 4, ClusterVersion.OLDEST).found(9, MEMBERS);
+      new GenesisSettings(5, new Partitions(1), 3, 4, ClusterVersion.OLDEST, false)
+          .found(9, MEMBERS);
   private static final ReplicaSet SET = MAP.replicaSet(0);
   private static final NodeId SURVIVOR = SET.old().get(0);
   private static final NodeId LOST = SET.old().get(1);

@@ -29,7 +29,7 @@ class MapAcceptorTest {
   private static final long EPOCH = 2;
   private static final long NONCE = 77;
   private static final ClusterMap MAP =
-      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(
               7,
               List.of(MapMember.active(new NodeId(1), "a", "", 1, new Address("10.0.0.1", 7400))));

@@ -26,7 +26,7 @@ class MapProposerTest {
   private static final NodeId UNKNOWN_NODE = new NodeId(9);
   private static final long EPOCH = 2;
   private static final ClusterMap MAP =
-      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(7, List.of(MapMember.active(SELF, "a", "", 1, new Address("10.0.0.1", 7400))));
 
   private final MapProposer proposer = new MapProposer(SELF, Rule.ALL);

@@ -30,7 +30,7 @@ class MapPullerTest {
   private static final MapMember JOINING = member(3);
 
   private final ClusterMap map =
-      new GenesisSettings(2, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(2, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(7, List.of(SELF, OTHER));
   private final ClusterMap next =
       map.next(List.of(SELF, OTHER, JOINING), map.council(), map.replicaSets());

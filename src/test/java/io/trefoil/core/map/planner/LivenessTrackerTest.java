@@ -24,7 +24,7 @@ final class LivenessTrackerTest {
   private final LivenessTracker tracker = new LivenessTracker();
   private final Neighbourhood seen = new Neighbourhood();
   private final ClusterMap map =
-      new GenesisSettings(3, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(3, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(7, List.of(member(1), member(2), member(3)));
 
   /// Membership does not know the third member.

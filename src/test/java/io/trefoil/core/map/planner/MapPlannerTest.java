@@ -900,7 +900,8 @@ final class MapPlannerTest {
     var all = IntStream.rangeClosed(1, members).mapToObj(MapPlannerTest::member).toList();
     all.forEach(this::there);
     map =
-        new GenesisSettings(members, new Partitions(16), 3, 8, ClusterVersion.OLDEST).found(5, all);
+        new GenesisSettings(members, new Partitions(16), 3, 8, ClusterVersion.OLDEST, false)
+            .found(5, all);
   }
 
   private ClusterMap with(ReplicaSet set) {

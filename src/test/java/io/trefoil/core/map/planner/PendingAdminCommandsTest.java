@@ -28,7 +28,7 @@ final class PendingAdminCommandsTest {
 
   private final PendingAdminCommands pendingCommands = new PendingAdminCommands();
   private final ClusterMap four =
-      new GenesisSettings(4, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(4, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(
               7, IntStream.rangeClosed(1, 4).mapToObj(PendingAdminCommandsTest::member).toList());
 

@@ -27,7 +27,7 @@ final class ReplicaReportsTest {
   private static final NodeId OTHER = new NodeId(2);
   private static final Duration SILENCE = Duration.ofSeconds(10);
   private static final ClusterMap MAP =
-      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(1, new Partitions(4), 3, 8, ClusterVersion.OLDEST, false)
           .found(7, List.of(MapMember.active(MEMBER, "a", "", 1, new Address("10.0.0.1", 7400))));
 
   private final ReplicaReports reports = new ReplicaReports();

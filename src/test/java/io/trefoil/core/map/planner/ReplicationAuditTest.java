@@ -31,7 +31,7 @@ final class ReplicationAuditTest {
   private final ReplicaReports reports = new ReplicaReports();
   private final Set<NodeId> silent = new TreeSet<>();
   private final ClusterMap map =
-      new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
+      new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST, false)
           .found(7, IntStream.rangeClosed(1, 3).mapToObj(ReplicationAuditTest::member).toList());
 
   ReplicationAuditTest() {

@@ -106,7 +106,7 @@ final class StopReservationsTest {
   void noMemberIsLetGoBeforeItHasReported() {
     MapMember[] members = {member(1), member(2), member(3)};
     var map =
-        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
+        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST, false)
             .found(7, List.of(members));
     var seen = new Neighbourhood();
     List.of(members).forEach(each -> seen.see(each, Presence.ALIVE, Duration.ZERO));
@@ -136,7 +136,7 @@ final class StopReservationsTest {
   void aFullDiskKeepsOnlyThoseMembersThatItsPartitionsNeed() {
     var members = IntStream.rangeClosed(1, 5).mapToObj(StopReservationsTest::member).toList();
     var founded =
-        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST)
+        new GenesisSettings(3, new Partitions(PARTITIONS), 3, 8, ClusterVersion.OLDEST, false)
             .found(7, members);
     var moving = ReplicaSet.of(1, ids(1, 2, 3)).moving(2, ids(1, 2, 4));
     var map = founded.next(members, ids(1, 2, 3), Collections.nCopies(PARTITIONS, moving));

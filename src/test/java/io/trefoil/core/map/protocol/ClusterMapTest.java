@@ -51,7 +51,8 @@ final class ClusterMapTest {
     }
 
     ClusterMap first =
-        new GenesisSettings(9, new Partitions(4), 5, 1, ClusterVersion.OLDEST).found(1, seeds);
+        new GenesisSettings(9, new Partitions(4), 5, 1, ClusterVersion.OLDEST, false)
+            .found(1, seeds);
 
     assertEquals(
         List.of("zone0", "zone0", "zone1", "zone1", "zone2"),
@@ -106,11 +107,14 @@ final class ClusterMapTest {
   @Test
   void countsBelowOneAreRefused() {
     assertThrows(
-        Check.Broken.class, () -> new GenesisSettings(0, PARTITIONS, 3, 1, ClusterVersion.OLDEST));
+        Check.Broken.class,
+        () -> new GenesisSettings(0, PARTITIONS, 3, 1, ClusterVersion.OLDEST, false));
     assertThrows(
-        Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 0, 1, ClusterVersion.OLDEST));
+        Check.Broken.class,
+        () -> new GenesisSettings(1, PARTITIONS, 0, 1, ClusterVersion.OLDEST, false));
     assertThrows(
-        Check.Broken.class, () -> new GenesisSettings(1, PARTITIONS, 3, 0, ClusterVersion.OLDEST));
+        Check.Broken.class,
+        () -> new GenesisSettings(1, PARTITIONS, 3, 0, ClusterVersion.OLDEST, false));
   }
 
   private static ClusterMap with(
@@ -127,7 +131,7 @@ final class ClusterMapTest {
   }
 
   private static ClusterMap founded(List<MapMember> members) {
-    return new GenesisSettings(members.size(), PARTITIONS, 3, 16, ClusterVersion.OLDEST)
+    return new GenesisSettings(members.size(), PARTITIONS, 3, 16, ClusterVersion.OLDEST, false)
         .found(9, members);
   }
 

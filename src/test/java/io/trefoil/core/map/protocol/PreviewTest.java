@@ -61,7 +61,7 @@ final class PreviewTest {
 
   private static ClusterMap map(List<MapMember> members, int partitions) {
     return new GenesisSettings(
-            members.size(), new Partitions(partitions), 3, 1_024, ClusterVersion.OLDEST)
+            members.size(), new Partitions(partitions), 3, 1_024, ClusterVersion.OLDEST, false)
         .found(1, members);
   }
 

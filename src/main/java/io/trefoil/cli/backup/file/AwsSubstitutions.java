@@ -1,0 +1,59 @@
+package io.trefoil.cli.backup.file;
+
+import com.oracle.svm.core.annotate.Substitute;
+import com.oracle.svm.core.annotate.TargetClass;
+import java.util.concurrent.CompletableFuture;
+import software.amazon.awssdk.checksums.SdkChecksum;
+import software.amazon.awssdk.checksums.spi.ChecksumAlgorithm;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignedRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
+
+/// For the native executable: replaces the methods of the AWS SDK that refer to its optional C
+/// library, which Trefoil neither has nor needs. The builder refuses references to missing classes.
+final class AwsSubstitutions {
+
+  private AwsSubstitutions() {}
+
+  static UnsupportedOperationException missing() {
+    return new UnsupportedOperationException("this feature of S3 needs the AWS Common Runtime");
+  }
+
+  @TargetClass(className = "software.amazon.awssdk.checksums.internal.ChecksumProvider")
+  static final class Checksums {
+
+    private Checksums() {}
+
+    @Substitute
+    static SdkChecksum createCrtCrc32C() {
+      throw missing();
+    }
+
+    @Substitute
+    static SdkChecksum crc64NvmeCrtImplementation() {
+      throw missing();
+    }
+
+    @Substitute
+    static SdkChecksum crtXxHash(ChecksumAlgorithm algorithm) {
+      throw missing();
+    }
+  }
+
+  @TargetClass(
+      className =
+          "software.amazon.awssdk.http.auth.aws.crt.internal.signer.DefaultAwsCrtV4aHttpSigner")
+  static final class MultiRegionSigner {
+
+    @Substitute
+    SignedRequest sign(SignRequest<?> request) {
+      throw missing();
+    }
+
+    @Substitute
+    CompletableFuture<AsyncSignedRequest> signAsync(AsyncSignRequest<?> request) {
+      throw missing();
+    }
+  }
+}

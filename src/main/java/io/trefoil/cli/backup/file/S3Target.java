@@ -1,0 +1,190 @@
+package io.trefoil.cli.backup.file;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/// Backups in a bucket of Amazon S3, or of a server with the same API. The AWS SDK finds the
+/// server, the region and the credentials in its usual variables and files.
+final class S3Target implements BackupTarget {
+
+  /// With the SDK's pauses, these attempts bridge about ten seconds without a server.
+  private static final int ATTEMPTS = 8;
+
+  private final String bucket;
+  private final String path;
+  private final Duration timeout;
+
+  /// The address of a server other than Amazon's.
+  private final Optional<String> server =
+      variable("AWS_ENDPOINT_URL_S3").or(() -> variable("AWS_ENDPOINT_URL"));
+
+  private final S3Client client;
+
+  /// @param path without a slash at either end; empty for the whole bucket
+  S3Target(String bucket, String path, Duration timeout) throws IOException {
+    this.bucket = bucket;
+    this.path = path.isEmpty() ? "" : path + "/";
+    this.timeout = timeout;
+    this.client = call("", this::connect);
+  }
+
+  private static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
+  }
+
+  /// Many other servers know neither Amazon's newer checksums, nor chunked uploads, nor buckets as
+  /// host names. Most of them ignore the region.
+  private S3Client connect() {
+    S3ClientBuilder builder =
+        S3Client.builder()
+            .httpClientBuilder(UrlConnectionHttpClient.builder())
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+            .forcePathStyle(server.isPresent())
+            .overrideConfiguration(
+                calls ->
+                    calls
+                        .apiCallTimeout(timeout)
+                        .retryStrategy(
+                            AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(ATTEMPTS)
+                                .build()));
+    if (server.isPresent()) {
+      builder.region(
+          variable("AWS_REGION")
+              .or(() -> variable("AWS_DEFAULT_REGION"))
+              .map(Region::of)
+              .orElse(Region.US_EAST_1));
+    }
+    return builder.build();
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    String md5 = Base64.getEncoder().encodeToString(DigestUtils.md5(content));
+    RequestBody body =
+        RequestBody.fromContentProvider(
+            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream");
+    call(
+        name,
+        () -> client.putObject(put -> put.bucket(bucket).key(path + name).contentMD5(md5), body));
+  }
+
+  /// The whole file is fetched at once. So the SDK can retry it, and no connection stays idle while
+  /// a slow cluster takes the records.
+  @Override
+  public Optional<InputStream> get(String name) throws IOException {
+    return call(
+        name,
+        () -> {
+          try {
+            return Optional.of(
+                client
+                    .getObjectAsBytes(get -> get.bucket(bucket).key(path + name))
+                    .asInputStream());
+          } catch (NoSuchKeyException _) {
+            return Optional.empty();
+          }
+        });
+  }
+
+  @Override
+  public List<String> list(String folder) throws IOException {
+    String prefix = folder.isEmpty() ? path : path + folder + "/";
+    return call(
+        folder,
+        () ->
+            client
+                .listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix).delimiter("/"))
+                .stream()
+                .flatMap(
+                    page ->
+                        Stream.concat(
+                            page.commonPrefixes().stream().map(CommonPrefix::prefix),
+                            page.contents().stream().map(S3Object::key)))
+                .map(key -> key.substring(prefix.length()).replace("/", ""))
+                .filter(name -> !name.isEmpty())
+                .toList());
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    call(name, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path + name)));
+  }
+
+  @Override
+  public String address(String name) {
+    return ("s3://" + bucket + "/" + path + name).replaceFirst("/$", "");
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+
+  private <T> T call(String name, Supplier<T> request) throws IOException {
+    try {
+      return request.get();
+    } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {
+      throw new IOException(
+          address(name) + server.map(" at "::concat).orElse("") + ": " + cause(e), e);
+    }
+  }
+
+  private String cause(RuntimeException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return switch (failure) {
+      case ApiCallTimeoutException _ ->
+          "the server did not answer within %d s (--retry-timeout)".formatted(timeout.toSeconds());
+      case AwsServiceException refusal -> cause(refusal);
+      case SdkException _ when message.startsWith("Unable to load credentials") ->
+          "no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS profile or role";
+      case SdkException _ when message.startsWith("Unable to load region") ->
+          "no region was found; set AWS_REGION, or AWS_ENDPOINT_URL_S3 for a server other than Amazon's";
+      case SdkException _ when failure.getCause() instanceof IOException cause ->
+          "the connection to the server failed: " + cause;
+      default -> message;
+    };
+  }
+
+  private static String cause(AwsServiceException refusal) {
+    var details = refusal.awsErrorDetails();
+    if ("NoSuchBucket".equals(details.errorCode())) {
+      return "the bucket does not exist";
+    }
+    String answer =
+        Stream.of(
+                Integer.toString(refusal.statusCode()), details.errorCode(), details.errorMessage())
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(" "));
+    return refusal.statusCode() == 401 || refusal.statusCode() == 403
+        ? "the credentials are wrong, or do not allow this (" + answer + ")"
+        : "the server answered " + answer;
+  }
+}

@@ -1,0 +1,48 @@
+package io.trefoil.core.map.protocol;
+
+import java.util.HexFormat;
+import java.util.Optional;
+
+/// Whether a cluster waits for its restore, and which cluster it has been restored in place of
+/// (docs/internals/protocols/map.md#a-closed-cluster).
+///
+/// @param phase never changes, except from `CLOSED` to `OPENED`
+/// @param replaces the id of the cluster whose clients should move to this one; 0 for none
+public record RestoreState(Phase phase, long replaces) {
+
+  /// The [io.trefoil.core.model.ClusterVersion] that any state other than [#NONE] needs.
+  public static final int VERSION = 13;
+
+  /// The state of a cluster that was founded open, and replaces no other.
+  public static final RestoreState NONE = new RestoreState(Phase.NEVER_CLOSED, 0);
+
+  /// The state of a new cluster that waits for its restore.
+  public static final RestoreState CLOSED = new RestoreState(Phase.CLOSED, 0);
+
+  /// Whether a cluster serves clients.
+  public enum Phase {
+    /// It has served clients from its start.
+    NEVER_CLOSED,
+    /// It serves only the command that restores it.
+    CLOSED,
+    /// It was closed, and serves clients now.
+    OPENED
+  }
+
+  /// Whether clients are refused.
+  public boolean isClosed() {
+    return phase == Phase.CLOSED;
+  }
+
+  /// The state after an operator has opened the cluster.
+  ///
+  /// @param replaced the id of the cluster that it replaces; 0 to leave that as it is
+  public RestoreState opened(long replaced) {
+    return new RestoreState(isClosed() ? Phase.OPENED : phase, replaced == 0 ? replaces : replaced);
+  }
+
+  /// The id of the replaced cluster as users see it: 16 hexadecimal digits.
+  public Optional<String> replacesText() {
+    return replaces == 0 ? Optional.empty() : Optional.of(HexFormat.of().toHexDigits(replaces));
+  }
+}

@@ -1,0 +1,194 @@
+package io.trefoil.cli.backup.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.ExitCode;
+import io.trefoil.core.model.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which backup of a target is restored, and which ones are deleted.
+class BackupsTest {
+
+  private static final Instant NOON = Instant.parse("2027-01-10T12:00:00Z");
+  private static final SourceCluster FIRST = cluster('a', "");
+  private static final SourceCluster SECOND = cluster('b', FIRST.clusterId());
+  private static final SourceCluster STRANGER = cluster('c', "");
+
+  @TempDir private Path folder;
+
+  @Test
+  void theNewestBackupsAndTheLastOfEachDayStay() throws Exception {
+    for (int hours : List.of(-200, -100, -99, -14, -13, -3, -2, -1)) {
+      save(FIRST, "", hours);
+    }
+
+    prune(save(FIRST, "", 0), new Retention(2, 3));
+
+    assertEquals(names(FIRST, -99, -13, -1, 0), left());
+  }
+
+  @Test
+  void otherSeriesAndWhatIsNotOursAreNeverDeleted() throws Exception {
+    save(FIRST, "", -100);
+    save(SECOND, "orders/", -90);
+    Files.move(Path.of(save(SECOND, "", -80).address()), folder.resolve("pinned"));
+    Files.writeString(Path.of(save(SECOND, "", -70).address(), Manifest.NAME), "{");
+    Files.createDirectory(folder.resolve(name(STRANGER, -60)));
+    Files.createDirectory(folder.resolve("photos"));
+    Files.writeString(folder.resolve("notes.txt"), "mine");
+    Backup latest = save(SECOND, "", 0);
+    Set<String> before = left();
+
+    prune(latest, new Retention(1, 0));
+
+    assertEquals(before, left());
+  }
+
+  @Test
+  void aBackupWithAClockThatWasAheadDoesNotPushOutTheOneJustMade() throws Exception {
+    save(FIRST, "", 500);
+
+    prune(save(FIRST, "", 0), new Retention(1, 0));
+
+    assertEquals(names(FIRST, 0, 500), left());
+  }
+
+  @Test
+  void aRunThatIsOvertakenByAnotherKeepsItsFilesUnlessItWasAbandoned() throws Exception {
+    Files.delete(Path.of(save(FIRST, "", -25).address(), Manifest.NAME));
+    Files.delete(Path.of(save(FIRST, "", -1).address(), Manifest.NAME));
+
+    prune(save(FIRST, "", 0), new Retention(1, 0));
+
+    assertEquals(names(FIRST, -1, 0), left());
+  }
+
+  @Test
+  void aRunThatFailsOrLosesAFileLeavesNothing() throws Exception {
+    try (var writer = new BackupWriter(new FolderTarget(folder), FIRST, NOON)) {
+      for (int i = 0; i < 20; i++) {
+        writer.add(new SavedRecord(new Key("k" + i), "a/b", new byte[1 << 20], "1", 0));
+      }
+      Files.delete(folder.resolve(name(FIRST, 0)).resolve("000000.records.gz"));
+
+      assertThrows(IOException.class, () -> writer.finish("", 1, 1));
+    }
+    assertEquals(Set.of(), left());
+  }
+
+  @Test
+  void twoRunsNeverShareAFolder() throws Exception {
+    Backup first = save(FIRST, "", 0);
+
+    assertThrows(IOException.class, () -> save(FIRST, "", 0));
+
+    assertEquals(first, backups().choose(false));
+  }
+
+  @Test
+  void theNewestFinishedBackupOfTheClusterThatReplacedTheOthersIsChosen() throws Exception {
+    save(FIRST, "", 5);
+    save(SECOND, "", 0);
+    Backup newest = save(SECOND, "", 1);
+    Files.delete(Path.of(save(SECOND, "", 2).address(), Manifest.NAME));
+
+    assertEquals(newest, backups().choose(false));
+    assertEquals(
+        newest.manifest(),
+        new Backups(new FolderTarget(Path.of(newest.address()))).choose(false).manifest());
+  }
+
+  @Test
+  void aChoiceThatIsNotClearIsLeftToTheUser() throws Exception {
+    Backup full = save(FIRST, "", 0);
+    Backup part = save(FIRST, "orders/", 1);
+    assertTrue(
+        refusal(false).contains(part.address() + " (cluster 'shop', 0 records under 'orders/')"));
+    assertEquals(full, backups().choose(true));
+
+    Backup foreign = save(STRANGER, "", 2);
+    String message = refusal(true);
+    assertTrue(message.contains(full.address()) && message.contains(foreign.address()), message);
+  }
+
+  @Test
+  void anOlderBackupIsNotTakenInSilenceForADamagedOne() throws Exception {
+    Files.writeString(Path.of(save(FIRST, "", 0).address(), Manifest.NAME), "{");
+    Backup good = save(FIRST, "", 1);
+    assertEquals(good, backups().choose(false));
+
+    Files.writeString(Path.of(save(FIRST, "", 2).address(), Manifest.NAME), "{");
+    assertTrue(refusal(false).contains("The backup before it is " + good.address()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "gs://bucket/x",
+        "https://host/x",
+        "s3:/bucket",
+        "s3://",
+        "S3://b",
+        "s3:b",
+        "file:///tmp"
+      })
+  void otherUrlsAreRefused(String address) {
+    var refusal =
+        assertThrows(
+            CommandFailedException.class, () -> BackupTarget.of(address, Duration.ofSeconds(1)));
+    assertEquals(ExitCode.USAGE, refusal.exitCode());
+  }
+
+  private static SourceCluster cluster(char id, String replaces) {
+    return new SourceCluster("shop", String.valueOf(id).repeat(16), 1, replaces);
+  }
+
+  private Backups backups() {
+    return new Backups(new FolderTarget(folder));
+  }
+
+  private String refusal(boolean needsAllKeys) {
+    return assertThrows(CommandFailedException.class, () -> backups().choose(needsAllKeys))
+        .getMessage();
+  }
+
+  private Backup save(SourceCluster origin, String prefix, int hours)
+      throws IOException, InterruptedException {
+    try (var writer =
+        new BackupWriter(new FolderTarget(folder), origin, NOON.plus(Duration.ofHours(hours)))) {
+      return writer.finish(prefix, 1, 1);
+    }
+  }
+
+  private void prune(Backup latest, Retention retention) throws IOException {
+    backups().prune(latest.manifest(), retention, _ -> {});
+  }
+
+  private static String name(SourceCluster origin, int hours) {
+    return Backups.nameOf(NOON.plus(Duration.ofHours(hours)), origin);
+  }
+
+  private static Set<String> names(SourceCluster origin, int... hours) {
+    return IntStream.of(hours).mapToObj(each -> name(origin, each)).collect(Collectors.toSet());
+  }
+
+  private Set<String> left() throws IOException {
+    return Set.copyOf(new FolderTarget(folder).list(""));
+  }
+}

@@ -1,0 +1,46 @@
+package io.trefoil.cli.backup.file;
+
+import io.trefoil.core.model.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Writes a backup of a cluster that does not exist. Every value is one zero byte.
+public final class ForeignBackup {
+
+  private ForeignBackup() {}
+
+  /// Writes a backup with one key.
+  ///
+  /// @param cluster the cluster's name
+  public static void write(Path folder, String cluster, String key) throws IOException {
+    write(folder, cluster, key, 0);
+  }
+
+  /// The same with a value that expires.
+  ///
+  /// @param expiresAtMillis milliseconds since 1970; 0 for never
+  public static void write(Path folder, String cluster, String key, long expiresAtMillis)
+      throws IOException {
+    write(folder, cluster, List.of(key), expiresAtMillis);
+  }
+
+  /// Writes a backup with one file for each key.
+  public static Backup write(Path folder, String cluster, List<String> keys, long expiresAtMillis)
+      throws IOException {
+    var origin = new SourceCluster(cluster, "00000000000000ff", 1, "");
+    var target = new FolderTarget(folder);
+    List<FileSummary> files = new ArrayList<>();
+    for (String key : keys) {
+      var writer = new RecordsWriter(origin);
+      writer.add(
+          new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiresAtMillis));
+      files.add(writer.store(target, "", files.size() + RecordsWriter.SUFFIX));
+    }
+    String at = "2026-11-23T00:00:00Z";
+    var manifest = new Manifest(Frames.FORMAT, origin, "", 1, 1, at, at, files);
+    target.put(Manifest.NAME, manifest.encode());
+    return new Backup(target, "", manifest);
+  }
+}
