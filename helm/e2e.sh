@@ -3,6 +3,7 @@
 # deleted, all pods are rolled, and the release is scaled from three to five and back to three, once by a
 # rollback and once by an upgrade. The pods have TLS; their certificate is renewed, and a backup is made.
 # While the pods are rolled, a client that never retries uses the service, and none of its requests may fail.
+# Then comes the drill of e2e/drill.sh: the whole cluster is lost, and comes back from S3.
 set -euo pipefail
 
 usage() {
@@ -20,8 +21,15 @@ processors, lower resources.requests.cpu in a file for --values.
   --records N             how many records are loaded; default 2000
   --load SECONDS          how long the client runs; the pods must be rolled by then; default 300
   --timeout DURATION      for each step, such as 10m; default 10m
+  --s3-image IMAGE        for the drill: an image with sh and SeaweedFS's weed on its path
+  --java-image IMAGE      for the drill: an image with sh and a JDK 25
+  --jars FOLDER           for the drill: a build, whose Java client is used; default target/quarkus-app
+  --only-drill            run nothing but the drill
   --keep                  leave everything there afterwards
   --help
+
+The drill deletes the namespace twice, and restores the cluster from S3. It runs if its two images are given.
+The S3 server and a Java application run in the namespace NAME-outside.
 
 Exit code 0: nothing was lost. 1: something was, a step or request failed, or the cluster was not stable when the
 rollout of a scale-up completed. 2: it cannot be run like this.
@@ -35,13 +43,17 @@ refuse() {
 }
 
 image='' namespace=trefoil-e2e context='' values='' records=2000 load=300 timeout=10m keep=false
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+s3_image='' java_image='' jars=$here/../target/quarkus-app only_drill=false
 while [ $# -gt 0 ]; do
   case $1 in
     --help) usage; exit 0 ;;
     --keep) keep=true; shift; continue ;;
-    --image | --namespace | --context | --values | --records | --load | --timeout)
+    --only-drill) only_drill=true; shift; continue ;;
+    --image | --namespace | --context | --values | --records | --load | --timeout | --s3-image | --java-image | --jars)
       [ $# -ge 2 ] || refuse "$1 wants a value"
-      printf -v "${1#--}" '%s' "$2"
+      option=${1#--}
+      printf -v "${option//-/_}" '%s' "$2"
       shift 2 ;;
     *) refuse "'$1' is no option" ;;
   esac
@@ -54,11 +66,18 @@ done
 [[ $load =~ ^[1-9][0-9]{0,4}$ ]] || refuse "--load is '$load'; it is a number of seconds from 1 to 99999"
 [[ $timeout =~ ^[1-9][0-9]*[smh]$ ]] || refuse "--timeout is '$timeout'; it is a time such as 10m"
 [ -z "$values" ] || [ -r "$values" ] || refuse "--values names '$values', which cannot be read"
+namespaces=("$namespace")
+outside=$namespace-outside
+if $only_drill || [ -n "$s3_image$java_image" ]; then
+  [ -n "$s3_image" ] && [ -n "$java_image" ] || refuse "the drill needs both --s3-image and --java-image"
+  [ -r "$jars/quarkus-run.jar" ] || refuse "'$jars' has no build: run ./mvnw package -DskipTests, or give --jars"
+  namespaces+=("$outside")
+fi
 for program in kubectl helm openssl; do
   command -v "$program" >/dev/null || refuse "$program is not on the PATH"
 done
 
-chart=$(cd "$(dirname "${BASH_SOURCE[0]}")/trefoil" && pwd)
+chart=$here/trefoil
 release=e2e
 set_name=e2e-trefoil
 in_context=()
@@ -73,9 +92,11 @@ h() { helm "${helm_context[@]}" -n "$namespace" "$@"; }
 
 kubectl "${in_context[@]}" version --request-timeout=10s >/dev/null 2>&1 ||
   refuse "no cluster answers: look at 'kubectl config current-context'"
-if kubectl "${in_context[@]}" get namespace "$namespace" >/dev/null 2>&1; then
-  refuse "the namespace '$namespace' is there already: it would be deleted; name another"
-fi
+for each in "${namespaces[@]}"; do
+  if kubectl "${in_context[@]}" get namespace "$each" >/dev/null 2>&1; then
+    refuse "the namespace '$each' is there already: it would be deleted; name another"
+  fi
+done
 
 scratch=$(mktemp -d)
 made=false
@@ -89,13 +110,15 @@ cleanup() {
     echo "e2e: FAILED; how things stand:" >&2
     k get pods,pvc -o wide >&2 || true
     k logs -l app.kubernetes.io/component=node --tail=20 --prefix >&2 || true
+    k logs -l 'app.kubernetes.io/component in (backup, restore)' --tail=20 --prefix >&2 || true
+    [ -z "$java_image" ] || k -n "$outside" logs application --tail=20 >&2 || true
   fi
   if $keep; then
-    echo "e2e: left in the namespace $namespace"
+    echo "e2e: left in ${namespaces[*]}"
   else
     # While the release exists, its pods would wait for each other before they stop.
     h uninstall "$release" >/dev/null || true
-    kubectl "${in_context[@]}" delete namespace "$namespace" --wait=false >/dev/null || true
+    kubectl "${in_context[@]}" delete namespace "${namespaces[@]}" --wait=false >/dev/null || true
   fi
   exit "$code"
 }
@@ -103,12 +126,28 @@ trap cleanup EXIT
 
 step() { echo "e2e: $(date -u +%H:%M:%S) $*"; }
 
-# The chart with its values, and those given here.
+# The chart with the values of this part of the run, those of --values, and those given here. Only the script
+# starts backups: the schedule names a leap day.
 upgrade() {
   local more=()
   [ -z "$values" ] || more=(-f "$values")
-  h upgrade --install "$release" "$chart" --set tls.existingSecret=e2e-tls,backup.enabled=true,backup.keep=1 "${more[@]}" \
+  h upgrade --install "$release" "$chart" -f "$scratch/values.yaml" "${more[@]}" --set 'backup.schedule=0 0 29 2 *' \
     --set-string "image.repository=${image%:*},image.tag=${image##*:}" --timeout "$timeout" "$@" >/dev/null
+}
+
+# Runs the CronJob once, as a job with this name.
+back_up() {
+  k create job "$1" --from="cronjob/$set_name-backup" >/dev/null
+  k wait --for=condition=complete "job/$1" --timeout="$timeout"
+}
+
+# Writes all records, with values that begin with this text.
+load_records() {
+  local i
+  for ((i = 0; i < records; i++)); do
+    printf 'e2e/%d\t%s %d %d\n' "$i" "$1" "$i" "$RANDOM"
+  done >"$scratch/records.tsv"
+  trefoil "$set_name-0" load - --repeat-unknown
 }
 
 # Puts a new certificate for the pods, with this serial number, into their secret.
@@ -181,20 +220,36 @@ three() {
   check
 }
 
+# shellcheck source=helm/e2e/drill.sh
+. "$here/e2e/drill.sh"
+
 kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
 made=true
 
+if $only_drill; then
+  drill
+  step "nothing was lost"
+  exit
+fi
+
 step "installs three pods"
+cat >"$scratch/values.yaml" <<END
+tls: {existingSecret: e2e-tls}
+backup: {existingClaim: e2e-backups, keep: 1, keepDays: 0}
+END
+k create -f - >/dev/null <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: e2e-backups}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+END
 certify 1
 upgrade --set replicas=3
 settle
 h test "$release" --timeout "$timeout"
 
 step "loads $records records"
-for ((i = 0; i < records; i++)); do
-  printf 'e2e/%d\tvalue %d %d\n' "$i" "$i" "$RANDOM"
-done >"$scratch/records.tsv"
-trefoil "$set_name-0" load - --repeat-unknown
+load_records value
 check
 
 step "renews the certificate; the pods take it without a restart"
@@ -209,11 +264,10 @@ done
 check
 
 step "makes two backups, of which one stays"
-for job in e2e-backup-1 e2e-backup-2; do
-  k create job "$job" --from="cronjob/$set_name-backup" >/dev/null
-  k wait --for=condition=complete "job/$job" --timeout="$timeout"
-done
-[[ $(k logs job/e2e-backup-2) == *Deleting* ]] || { echo "e2e: the older backup was not deleted" >&2; exit 1; }
+back_up e2e-backup-1
+back_up e2e-backup-2
+[[ $(k logs job/e2e-backup-2) == *"Deleted the backup"* ]] ||
+  { echo "e2e: the older backup was not deleted" >&2; exit 1; }
 
 step "deletes a pod"
 k delete pod "$set_name-1" --wait=true >/dev/null
@@ -248,5 +302,13 @@ five
 step "scales back to three; the two last ones hand over first"
 upgrade --set replicas=3 --set-string "podAnnotations.e2e=$annotation"
 three
+
+if [ -n "$s3_image" ]; then
+  h uninstall "$release" >/dev/null
+  lose_namespace
+  drill
+else
+  step "leaves out the drill, which needs --s3-image and --java-image"
+fi
 
 step "nothing was lost"

@@ -61,19 +61,33 @@ tls:
   existingSecret: ""
 
 backup:
-  # -- Makes the CronJob NAME-backup, which saves all keys into a new folder of a volume.
-  enabled: false
-  # -- When it runs, as in a crontab. The alert TrefoilBackupOld expects one backup a day.
-  schedule: "17 3 * * *"
-  # -- How many complete backups stay. Older ones are deleted after a new one has succeeded.
-  keep: 7
-  # -- Claim of the volume. Empty: the chart makes NAME-backups, which stays after `helm uninstall`.
+  # -- Makes the CronJob NAME-backup, which saves all keys. null: true if `to` or `existingClaim` is set.
+  enabled: null
+  # -- Where the backups go, as s3://BUCKET/PATH. Give each cluster a path of its own.
+  to: ""
+  # -- Claim of a volume, which the jobs mount at /backups. Without `to`, the backups go there. A claim is deleted with
+  # its namespace, so copy the backups to another place.
   existingClaim: ""
-  # -- Size of that volume: it must hold one backup more than `keep`.
-  size: 20Gi
-  # -- Its storage class. null: the cluster's default. Choose one that does not fail together with the pods' volumes.
-  # If it binds a volume only at its first use, `helm --wait` waits for the first backup: use `existingClaim` then.
-  storageClassName: null
+  # -- Secret whose entries become environment variables of the backup and restore jobs: AWS_ACCESS_KEY_ID,
+  # AWS_SECRET_ACCESS_KEY, AWS_REGION and, for another store than Amazon's, AWS_ENDPOINT_URL_S3.
+  existingSecret: ""
+  # -- Existing service account of these jobs, for a cloud identity such as IRSA. Empty: the namespace's default.
+  serviceAccountName: ""
+  # -- When it runs, as in a crontab. A disaster loses the writes since the last backup.
+  schedule: "17 * * * *"
+  # -- How many of the newest backups stay. Older ones are deleted after a new one has succeeded.
+  keep: 24
+  # -- The last backup of a day also stays, for this many days.
+  keepDays: 7
+  # -- Age of the last backup at which the alert TrefoilBackupOld is raised. It must fit the schedule.
+  alertAfterHours: 3
+
+restore:
+  # -- Founds a closed cluster, restores the newest backup of this place, and then opens the cluster to clients
+  # (docs/operations/kubernetes.md, "Restoring a lost cluster"). It is s3://BUCKET/PATH, or /backups for
+  # `backup.existingClaim`. Add /FOLDER to choose a backup. Helm's --timeout must cover the restore. Remove the
+  # value afterwards; that restarts no pod.
+  from: ""
 
 access:
   # -- Secret that says who may use the HTTP API (docs/guides/security.md). Its entry `tokens` is the file that
@@ -257,7 +271,8 @@ networkPolicy:
   # elsewhere.
   monitoring:
     - podSelector: {}
-  # -- Also limits what the pods may reach: only each other and name servers.
+  # -- Also limits what the pods may reach: only each other and name servers. This does not apply to the jobs, so
+  # backups still reach S3.
   restrictEgress: false
   # -- Other allowed destinations, as NetworkPolicyEgressRules, such as a collector of traces.
   egress: []

@@ -48,12 +48,19 @@
 - alert: TrefoilBackupOld
   expr: >-
     time() - max(kube_cronjob_status_last_successful_time{namespace="@NAMESPACE@",cronjob="@NAME@-backup"}
-    or kube_cronjob_created{namespace="@NAMESPACE@",cronjob="@NAME@-backup"}) > 26 * 3600
+    or kube_cronjob_created{namespace="@NAMESPACE@",cronjob="@NAME@-backup"}) > @BACKUP_HOURS@ * 3600
   for: 10m
   labels: {severity: warning}
   annotations:
     summary: "The last backup is {{ $value | humanizeDuration }} old."
     runbook_url: "@RUNBOOKS@/TrefoilBackupOld.md"
+- alert: TrefoilWaitsForRestore
+  expr: max(trefoil_cluster_closed{job="@JOB@",namespace="@NAMESPACE@"}) == 1
+  for: 5m
+  labels: {severity: critical}
+  annotations:
+    summary: "The cluster waits for its restore: it serves no client."
+    runbook_url: "@RUNBOOKS@/TrefoilWaitsForRestore.md"
 - alert: TrefoilPartitionsUnavailable
   expr: max(trefoil_partitions{job="@JOB@",namespace="@NAMESPACE@",state="unavailable"}) > 0
   for: 1m

@@ -89,6 +89,7 @@
 {{- fail (printf "extraArgs has %s: settings of the node belong under settings, where they are checked." (splitList "=" $argument | first)) -}}
 {{- end -}}
 {{- end -}}
+{{- include "trefoil.backupChecks" . -}}
 {{- $existing := include "trefoil.existing" . | fromJson -}}
 {{- if $existing -}}
 {{- $called := $existing.metadata.name -}}
@@ -102,6 +103,31 @@
 {{- $name := get ($existing.metadata.annotations | default dict) "trefoil.io/cluster" -}}
 {{- if and $name (ne $name (include "trefoil.cluster" .)) -}}
 {{- fail (printf "The cluster of this release is called %s, and its name cannot change: set cluster.name=%s." $name $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "trefoil.backupChecks" -}}
+{{- $backup := .Values.backup -}}
+{{- $from := include "trefoil.restoreFrom" . -}}
+{{- if and $backup.enabled (not $backup.to) (not $backup.existingClaim) -}}
+{{- fail (printf "backup.enabled is true, but the backups have no place, and the chart makes no claim for them. If this release already has backups, set backup.existingClaim=%s-backups: that claim is kept. Otherwise set backup.to=s3://BUCKET/PATH (docs/operations/kubernetes.md, \"Scheduled backups\")." (include "trefoil.name" .)) -}}
+{{- end -}}
+{{- if and $backup.to (not (regexMatch "^s3://[^/]" $backup.to)) -}}
+{{- fail (printf "backup.to is %s, but it must be s3://BUCKET/PATH. For a volume, set backup.existingClaim." $backup.to) -}}
+{{- end -}}
+{{- if $from -}}
+{{- if not (regexMatch "^(s3://[^/]|/backups(/|$))" $from) -}}
+{{- fail (printf "restore.from is %s, but it must be s3://BUCKET/PATH, or /backups or /backups/FOLDER for the volume of backup.existingClaim." $from) -}}
+{{- end -}}
+{{- if and (hasPrefix "/" $from) (not $backup.existingClaim) -}}
+{{- fail "restore.from is a path, but backup.existingClaim is empty: name the claim that has the backups." -}}
+{{- end -}}
+{{- if lt (int (.Values.cluster.maxVersion | default 13)) 13 -}}
+{{- fail "restore.from needs cluster version 13, because an earlier cluster cannot stay closed until it is restored: remove cluster.maxVersion." -}}
+{{- end -}}
+{{- if .Values.cluster.externalSeeds -}}
+{{- fail "restore.from founds a new cluster, but cluster.externalSeeds joins an existing one: set only one of them." -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -90,8 +90,8 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- printf "%d:%s" (int .Values.cluster.seeds) (join "," .Values.cluster.externalSeeds) -}}
 {{- end -}}
 
-{{/* What the pods beside the nodes (test, scaling down, backup) have in common. They have the namespace's default service
-account: the release's own may be new in the upgrade that a job precedes. */}}
+{{/* What the pods beside the nodes (test, scaling down, backup, restore) have in common. They do not use the nodes' service
+account: it may be new in the upgrade that a job precedes. */}}
 {{- define "trefoil.helper" -}}
 restartPolicy: Never
 automountServiceAccountToken: false
@@ -167,4 +167,44 @@ env:
 volumeMounts:
   - {name: tmp, mountPath: /tmp}
   {{- include "trefoil.accessMount" .root | nindent 2 }}
+{{- end -}}
+
+{{/* Not empty if backups are scheduled. */}}
+{{- define "trefoil.hasBackups" -}}
+{{- with .Values.backup -}}
+{{- if and (or .to .existingClaim) (ne (toString .enabled) "false") -}}true{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* restore.from. An upgrade with --reuse-values from an earlier chart has no `restore` at all. */}}
+{{- define "trefoil.restoreFrom" -}}
+{{- get (.Values.restore | default dict) "from" -}}
+{{- end -}}
+
+{{/* The pod of a backup or restore: dict "root" $ "name" "backup" "command" (list ...) "target" "s3://...". Any other
+target is on the claim. The commands need 128 MiB of heap, and the JVM takes a quarter of the memory limit for it. */}}
+{{- define "trefoil.backupPod" -}}
+{{- $backup := .root.Values.backup -}}
+{{- $isOnClaim := not (hasPrefix "s3://" (.target | default "")) -}}
+metadata:
+  labels: {{- include "trefoil.selector" .root | nindent 4 }}
+    app.kubernetes.io/component: {{ .name }}
+spec:
+  {{- with $backup.serviceAccountName }}
+  serviceAccountName: {{ . | quote }}
+  {{- end }}
+  {{- include "trefoil.helper" .root | nindent 2 }}
+    {{- if $isOnClaim }}
+    - name: backups
+      persistentVolumeClaim: {claimName: {{ $backup.existingClaim | quote }}}
+    {{- end }}
+  containers:
+    - {{ include "trefoil.command" (dict "root" .root "name" .name "command" .command "memory" "1Gi") | nindent 6 | trim }}
+        {{- if $isOnClaim }}
+        - {name: backups, mountPath: /backups}
+        {{- end }}
+      {{- with $backup.existingSecret }}
+      envFrom:
+        - secretRef: {name: {{ . | quote }}}
+      {{- end }}
 {{- end -}}

@@ -29,7 +29,9 @@ spec:
   groups:
     - name: {{ $name | quote }}
       rules:
-        {{- $text := $.Files.Get "rules/alerts.yaml" | replace "@JOB@" (printf "%s-peers" $name) | replace "@NAME@" $name | replace "@REPLICAS@" (toString $.Values.replicas) | replace "@NAMESPACE@" $.Release.Namespace | replace "@RUNBOOKS@" .runbookBase }}
+        {{- /* With --reuse-values from an earlier chart, this value is missing and the backups are daily. */}}
+        {{- $hours := $.Values.backup.alertAfterHours | default 26 }}
+        {{- $text := $.Files.Get "rules/alerts.yaml" | replace "@JOB@" (printf "%s-peers" $name) | replace "@NAME@" $name | replace "@REPLICAS@" (toString $.Values.replicas) | replace "@NAMESPACE@" $.Release.Namespace | replace "@BACKUP_HOURS@" (toString $hours) | replace "@RUNBOOKS@" .runbookBase }}
         {{- $text | nindent 8 }}
 {{- end }}
 {{- end }}

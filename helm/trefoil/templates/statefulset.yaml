@@ -127,6 +127,8 @@ spec:
             - {name: redis, containerPort: 6379, protocol: TCP}
             {{- end }}
           env: {{- include "trefoil.environment" . | nindent 12 }}
+          envFrom:
+            - configMapRef: {name: {{ $name }}-founding}
           startupProbe:
             httpGet: {path: /q/health/started, port: health}
             {{- toYaml .Values.probes.startup | nindent 12 }}

@@ -35,7 +35,8 @@ record Chart(List<HasMetadata> manifests) {
       peerEncryption: {existingSecret: wood-peers, secretKey: now}
       access: {existingSecret: wood-access}
       tls: {existingSecret: wood-tls}
-      backup: {enabled: true, storageClassName: far}
+      backup: {to: "s3://vault/wood", existingSecret: wood-s3, serviceAccountName: archivist}
+      restore: {from: "s3://vault/wood"}
       zone: {value: east}
       stop: {waitSeconds: 300, delaySeconds: 10}
       updateStrategy: {type: OnDelete}

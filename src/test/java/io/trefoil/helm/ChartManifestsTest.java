@@ -356,6 +356,7 @@ class ChartManifestsTest {
   @ParameterizedTest
   @CsvSource({
     "TrefoilAbsent, absent(up{*})",
+    "TrefoilWaitsForRestore, max(trefoil_cluster_closed{*}) == 1",
     "TrefoilLeaseLost, trefoil_lease{*} == 0",
     "TrefoilDiskFilling, trefoil_disk_used_ratio{*} > 0.8",
     "TrefoilDiskFull, trefoil_disk_used_ratio{*} >= 1"
@@ -366,9 +367,9 @@ class ChartManifestsTest {
   }
 
   @Test
-  void aBackupIsOldAfterMoreThanADay() {
+  void aBackupIsOldAfterThreeHours() {
     String expression = expressionsOf("TrefoilBackupOld").getFirst();
-    assertTrue(expression.endsWith(" > 26 * 3600"), expression);
+    assertTrue(expression.endsWith(" > 3 * 3600"), expression);
   }
 
   private static List<String> expressionsOf(String alert) {

@@ -40,6 +40,8 @@ class EndToEndScriptTest {
         "--image a:1 --records 0         | --records is '0'",
         "--image a:1 --records many      | --records is 'many'",
         "--image a:1 --timeout soon      | --timeout is 'soon'",
+        "--image a:1 --only-drill        | needs both --s3-image and --java-image",
+        "--image a:1 --s3-image b:1 --java-image c:1 --jars nowhere | 'nowhere' has no build",
         "--image a:1 --values nowhere    | cannot be read"
       })
   void argumentsThatCannotBeAreRefusedBeforeAnythingIsCalled(String line, String message)
@@ -158,7 +160,7 @@ class EndToEndScriptTest {
           *' patch '* | *' create -f -') cat ;;
           *' wait '*) ;;
           *status.ready*) echo 1 ;;
-          *' logs '*) echo "Deleting; was read again: the certificate 'CN=e2e-2'" ;;
+          *' logs '*) echo "Deleted the backup; was read again: the certificate 'CN=e2e-2'" ;;
           *jsonpath*)
             for question; do :; done
             '%s' label --local -f '%s' a=b -o "$question" >/dev/null || exit 1

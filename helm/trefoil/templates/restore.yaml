@@ -1,0 +1,30 @@
+{{- $name := include "trefoil.name" . -}}
+{{- $from := include "trefoil.restoreFrom" . -}}
+# Variables that the nodes use only when they found the cluster. They are not in the pods' template, so that removing
+# restore.from restarts no pod.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-founding
+  labels: {{- include "trefoil.labels" . | nindent 4 }}
+{{- if $from }}
+data:
+  TREFOIL_CLUSTER_AWAIT_RESTORE: "true"
+{{- $script := `trefoil await-stable --wait 600 && exec trefoil restore "$1" --open --other-cluster` }}
+---
+# Restores the backup and opens the cluster. If it fails, the cluster stays closed, and the next upgrade tries again.
+# In a cluster that it has opened, it does nothing. The job stays for a day, because its log says whether clients follow.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-restore
+  labels: {{- include "trefoil.labels" . | nindent 4 }}
+    app.kubernetes.io/component: restore
+  annotations:
+    helm.sh/hook: post-install,post-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation
+spec:
+  backoffLimit: 2
+  ttlSecondsAfterFinished: 86400
+  template: {{- include "trefoil.backupPod" (dict "root" $ "name" "restore" "command" (list "sh" "-c" $script "restore" $from) "target" $from) | nindent 4 }}
+{{- end }}
