@@ -39,12 +39,15 @@ class BehindProxyTest {
         exchange -> {
           var headers = exchange.getRequestHeaders();
           seenHost.complete(headers.getFirst("Host"));
-          seen.complete(
-              exchange.getRequestURI()
-                  + " "
-                  + headers.getFirst("Authorization")
-                  + " "
-                  + headers.getFirst("X-Team"));
+          // The client first asks for the cluster's id.
+          if (!exchange.getRequestMethod().equals("OPTIONS")) {
+            seen.complete(
+                exchange.getRequestURI()
+                    + " "
+                    + headers.getFirst("Authorization")
+                    + " "
+                    + headers.getFirst("X-Team"));
+          }
           exchange.getResponseHeaders().set("Trefoil-Coordinator", "node-1");
           exchange.sendResponseHeaders(204, -1);
           exchange.close();

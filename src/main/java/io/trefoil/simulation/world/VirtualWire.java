@@ -66,6 +66,11 @@ public final class VirtualWire {
     fields.put("ClusterMap.restore_state", 13);
     fields.put("Advanced.restore_state", 13);
     fields.put("MapMessage.open", 13);
+    fields.put("Open.nonce", 13);
+    fields.put("Open.number", 13);
+    fields.put("Open.replaces", 13);
+    fields.put("RestoreState.phase", 13);
+    fields.put("RestoreState.replaces", 13);
     fields.put("GenesisPromised.awaits_restore", ClusterVersion.OLDEST);
     return Collections.unmodifiableMap(fields);
   }

@@ -118,6 +118,7 @@ class DescribedStatusesTest extends ApiTest {
           request.body("{\"operations\":[{\"method\":\"GET\",\"key\":\"k\"}]}");
       case "/v1/cluster:preview" -> request.body("{\"leave\":\"node-b\"}");
       case "/v1/cluster/replication" -> request.body("{\"replication\":5}");
+      case "/v1/cluster/open" -> request.body("{}");
       case "/v1/cluster/council:force" ->
           request.body(status == 404 ? "{\"giveUp\":[\"unknown\"]}" : "{\"giveUp\":[\"node-b\"]}");
       default -> {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OneClusterTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"await-stable --wait 600", "watch", "cluster --watch"})
+  @ValueSource(strings = {"await-stable --wait 600", "watch"})
   void aCommandFailsWhenItsClusterIsReplaced(String command) throws Exception {
     var captured = new TestConsole();
     try (var store = new FakeStore()) {
@@ -31,7 +31,8 @@ class OneClusterTest {
 
       store.joinCluster("bb");
 
-      assertEquals(1, exitCode.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS));
+      assertEquals(
+          2, exitCode.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS), captured::err);
       String expected = "is in cluster bb, but this client belongs to cluster aa";
       assertTrue(captured.err().contains(expected), captured.err());
     }

@@ -93,7 +93,7 @@ class GroupingTest extends TestPort {
   void readsAreNotCombinedWithAWriteOfTheirKey() throws IOException {
     node.survivesFailure = false;
     start().expect("SET a x; GET a; GET a", "+OK; x; x");
-    assertEquals("Put a, Call a", operations());
+    assertEquals("Put a, Get a", operations());
   }
 
   @Test

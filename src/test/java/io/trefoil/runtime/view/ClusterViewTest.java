@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.ReplicationHealth;
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.membership.protocol.Responsiveness;
@@ -56,7 +55,7 @@ class ClusterViewTest {
             0,
             0,
             List.of(),
-            Optional.of(RestoreState.Phase.NEVER_CLOSED),
+            Optional.empty(),
             Optional.empty(),
             false,
             0,
