@@ -200,7 +200,8 @@ public final class TrefoilBuilder {
    *
    * @hidden
    */
-  @SuppressWarnings("exports") // It is for the command line.
+  // It is for the command line. Javadoc allows @hidden here, but Error Prone does not.
+  @SuppressWarnings({"exports", "InvalidBlockTag"})
   public TrefoilBuilder binding(ClusterBinding shared) {
     binding = Optional.of(shared);
     return this;
