@@ -12,6 +12,7 @@ import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 
 /// For the native executable: replaces the methods of the AWS SDK that refer to its optional C
 /// library, which Trefoil neither has nor needs. The builder refuses references to missing classes.
+@SuppressWarnings("DoNotCallSuggester") // Only the builder of the native executable uses them.
 final class AwsSubstitutions {
 
   private AwsSubstitutions() {}
