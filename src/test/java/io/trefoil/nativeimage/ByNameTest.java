@@ -64,10 +64,7 @@ class ByNameTest {
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.
-          "cli.backup.file.BackupFolder.json -> ObjectWriter.writeValueAsBytes",
-          "cli.backup.file.Manifest.read -> ObjectMapper.writeValueAsBytes",
-          "cli.backup.file.Manifest.write -> ObjectWriter.writeValueAsBytes",
-          "cli.backup.RestoreState.save -> ObjectWriter.writeValueAsBytes",
+          "cli.backup.file.Manifest.encode -> ObjectWriter.writeValueAsBytes",
           "cli.load.LoadState.save -> ObjectMapper.writeValueAsBytes",
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
           // Registered by Quarkus (PackagedIT) and in reachability-metadata.json (ConsoleIT).
