@@ -7,7 +7,7 @@ import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
-import io.trefoil.core.map.protocol.RestoreState;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.http.HttpHeaders;

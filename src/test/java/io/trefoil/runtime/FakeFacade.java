@@ -2,7 +2,6 @@ package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.description.ExampleViews;
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.HybridTimestamp;
@@ -11,6 +10,7 @@ import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.SnapshotId;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.TransactionId;

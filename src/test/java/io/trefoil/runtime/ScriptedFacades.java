@@ -1,8 +1,8 @@
 package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;

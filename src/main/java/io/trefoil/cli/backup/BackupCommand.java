@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.backup.file.Backups;
-import io.trefoil.cli.backup.file.Retention;
+import io.trefoil.cli.backup.file.RetentionPolicy;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
@@ -12,7 +12,7 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.Trefoil;
-import io.trefoil.core.map.protocol.RestoreState;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.util.Objects;
@@ -68,7 +68,7 @@ public final class BackupCommand extends ResultCommand {
   @Override
   protected void run() throws InterruptedException {
     int clients = options.clients();
-    Optional<Retention> retention = retention();
+    Optional<RetentionPolicy> retention = retention();
     try (BackupTarget target = options.target(address);
         Trefoil client = nodes.bulk(options.retryTimeout())) {
       var backups = new Backups(target);
@@ -86,9 +86,10 @@ public final class BackupCommand extends ResultCommand {
     }
   }
 
-  private Optional<Retention> retention() {
+  private Optional<RetentionPolicy> retention() {
     var retention =
-        new Retention(Objects.requireNonNullElse(keep, 1), Objects.requireNonNullElse(keepDays, 0));
+        new RetentionPolicy(
+            Objects.requireNonNullElse(keep, 1), Objects.requireNonNullElse(keepDays, 0));
     OptionCheck.atLeast("--keep", retention.newest(), 1);
     OptionCheck.atLeast("--keep-days", retention.days(), keep == null && keepDays != null ? 1 : 0);
     return Optional.of(retention).filter(_ -> keep != null || keepDays != null);
@@ -123,7 +124,7 @@ public final class BackupCommand extends ResultCommand {
             + " snapshots were lost. Run the backup again when no nodes fail or restart.");
   }
 
-  private void prune(Backups backups, Backup latest, Retention retention) {
+  private void prune(Backups backups, Backup latest, RetentionPolicy retention) {
     try {
       backups.prune(
           latest.manifest(), retention, folder -> console.message("Deleted the backup " + folder));

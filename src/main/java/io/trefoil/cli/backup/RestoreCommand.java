@@ -21,7 +21,7 @@ import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.core.map.protocol.RestoreState.Phase;
+import io.trefoil.core.model.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ public final class RestoreCommand extends ResultCommand {
         return;
       }
       Backup backup = new Backups(target).choose(open);
-      Selection selection = select(backup.manifest());
+      KeySelection selection = select(backup.manifest());
       check(backup, selection);
       if (!checkOnly) {
         restore(backup, selection);
@@ -208,14 +208,14 @@ public final class RestoreCommand extends ResultCommand {
     return state.phase() == Phase.CLOSED;
   }
 
-  private Selection select(Manifest manifest) {
+  private KeySelection select(Manifest manifest) {
     if (open && !manifest.prefix().isEmpty()) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
           "--open needs a backup of all keys, but this one has only those under '%s'. Nothing was done."
               .formatted(OneLine.of(manifest.prefix())));
     }
-    Selection selection = Selection.of(options.prefix(), keys, manifest.prefix());
+    KeySelection selection = KeySelection.of(options.prefix(), keys, manifest.prefix());
     if (keys.isEmpty() && !selection.prefix().equals(options.prefix())) {
       console.message("the backup has only the keys under '" + OneLine.of(manifest.prefix()) + "'");
     }
@@ -224,7 +224,7 @@ public final class RestoreCommand extends ResultCommand {
 
   /// Reads the whole backup, and counts the selected records. A key or a prefix that is not in it
   /// is probably a typing error, unless the user wants it deleted.
-  private void check(Backup backup, Selection selection) {
+  private void check(Backup backup, KeySelection selection) {
     Manifest manifest = backup.manifest();
     Set<String> absent = new TreeSet<>(keys);
     try (Progress progress = Progress.of(console, "Checking", manifest.records()).logged()) {
@@ -264,7 +264,7 @@ public final class RestoreCommand extends ResultCommand {
     }
   }
 
-  private void restore(Backup backup, Selection selection)
+  private void restore(Backup backup, KeySelection selection)
       throws IOException, InterruptedException {
     ClusterRecords.ClusterState state = state();
     if (open && !waitsForRestore(state)) {

@@ -35,14 +35,14 @@ final class RestoreRun {
 
   private final Console console;
   private final Backup backup;
-  private final Selection selection;
+  private final KeySelection selection;
   private final Trefoil store;
   private final RecordPipeline.Settings settings;
   private final RecordSteps steps;
 
   /// @param console where the progress is shown
   /// @param clients the most simultaneous requests
-  RestoreRun(Console console, Backup backup, Selection selection, Trefoil store, int clients) {
+  RestoreRun(Console console, Backup backup, KeySelection selection, Trefoil store, int clients) {
     this.console = console;
     this.backup = backup;
     this.selection = selection;

@@ -26,7 +26,7 @@ final class SurplusKeys implements RecordSource {
   static final int KEYS_PER_PASS = 4_000_000;
 
   private final Backup backup;
-  private final Selection selection;
+  private final KeySelection selection;
   private final Trefoil store;
   private final int passes;
   private final long[] hashes;
@@ -35,7 +35,8 @@ final class SurplusKeys implements RecordSource {
   private Iterator<String> listed = Collections.emptyIterator();
 
   /// @param selected how many records of the backup are selected
-  SurplusKeys(Backup backup, Selection selection, long selected, Trefoil store, int keysPerPass) {
+  SurplusKeys(
+      Backup backup, KeySelection selection, long selected, Trefoil store, int keysPerPass) {
     this.backup = backup;
     this.selection = selection;
     this.store = store;

@@ -6,7 +6,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.core.map.protocol.RestoreState;
+import io.trefoil.core.model.RestoreState;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

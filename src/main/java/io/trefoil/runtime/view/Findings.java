@@ -2,8 +2,8 @@ package io.trefoil.runtime.view;
 
 import static io.trefoil.runtime.view.MemberNames.are;
 
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberStatus;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.view.ClusterSummary.Finding;
 import io.trefoil.runtime.view.ClusterView.Member;
 import java.util.ArrayList;

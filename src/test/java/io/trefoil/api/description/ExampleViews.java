@@ -1,6 +1,5 @@
 package io.trefoil.api.description;
 
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -8,6 +7,7 @@ import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.NodeTraffic;
 import io.trefoil.core.model.report.NodeTraffic.Incident;

@@ -347,7 +347,7 @@ class BackupCommandTest {
     List<String> found = new ArrayList<>();
 
     try (Trefoil store = Trefoil.builder().endpoints(List.of(URI.create(endpoint()))).build()) {
-      var surplus = new SurplusKeys(backup, Selection.of("", List.of(), ""), 101, store, 100);
+      var surplus = new SurplusKeys(backup, KeySelection.of("", List.of(), ""), 101, store, 100);
       for (var next = surplus.next(); next.isPresent(); next = surplus.next()) {
         found.add(((RecordLine.Entry) next.get()).key().text());
       }

@@ -3,10 +3,10 @@ package io.trefoil.runtime.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.view.ClusterSummary.Finding;
 import java.util.ArrayList;
 import java.util.List;

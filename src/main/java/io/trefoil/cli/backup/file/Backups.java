@@ -176,7 +176,7 @@ public record Backups(BackupTarget target) {
   ///
   /// @param latest the backup that was just made. It stays, whatever the clocks said
   /// @param deleted takes the address of each deleted folder
-  public void prune(Manifest latest, Retention retention, Consumer<String> deleted)
+  public void prune(Manifest latest, RetentionPolicy retention, Consumer<String> deleted)
       throws IOException {
     Instant now = Instant.parse(latest.begun());
     String id = latest.origin().clusterId();

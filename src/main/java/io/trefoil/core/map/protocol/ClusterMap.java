@@ -3,6 +3,7 @@ package io.trefoil.core.map.protocol;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;

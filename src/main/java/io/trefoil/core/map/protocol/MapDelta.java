@@ -1,6 +1,7 @@
 package io.trefoil.core.map.protocol;
 
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.List;
 import java.util.Optional;

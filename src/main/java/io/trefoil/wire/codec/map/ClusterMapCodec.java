@@ -4,10 +4,10 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
-import io.trefoil.core.map.protocol.RestoreState;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.UndecodableException;

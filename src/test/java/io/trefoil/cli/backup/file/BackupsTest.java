@@ -37,7 +37,7 @@ class BackupsTest {
       save(FIRST, "", hours);
     }
 
-    prune(save(FIRST, "", 0), new Retention(2, 3));
+    prune(save(FIRST, "", 0), new RetentionPolicy(2, 3));
 
     assertEquals(names(FIRST, -99, -13, -1, 0), left());
   }
@@ -54,7 +54,7 @@ class BackupsTest {
     Backup latest = save(SECOND, "", 0);
     Set<String> before = left();
 
-    prune(latest, new Retention(1, 0));
+    prune(latest, new RetentionPolicy(1, 0));
 
     assertEquals(before, left());
   }
@@ -63,7 +63,7 @@ class BackupsTest {
   void aBackupWithAClockThatWasAheadDoesNotPushOutTheOneJustMade() throws Exception {
     save(FIRST, "", 500);
 
-    prune(save(FIRST, "", 0), new Retention(1, 0));
+    prune(save(FIRST, "", 0), new RetentionPolicy(1, 0));
 
     assertEquals(names(FIRST, 0, 500), left());
   }
@@ -73,7 +73,7 @@ class BackupsTest {
     Files.delete(Path.of(save(FIRST, "", -25).address(), Manifest.NAME));
     Files.delete(Path.of(save(FIRST, "", -1).address(), Manifest.NAME));
 
-    prune(save(FIRST, "", 0), new Retention(1, 0));
+    prune(save(FIRST, "", 0), new RetentionPolicy(1, 0));
 
     assertEquals(names(FIRST, -1, 0), left());
   }
@@ -176,7 +176,7 @@ class BackupsTest {
     }
   }
 
-  private void prune(Backup latest, Retention retention) throws IOException {
+  private void prune(Backup latest, RetentionPolicy retention) throws IOException {
     backups().prune(latest.manifest(), retention, _ -> {});
   }
 

@@ -1,4 +1,4 @@
-package io.trefoil.core.map.protocol;
+package io.trefoil.core.model;
 
 import java.util.HexFormat;
 import java.util.Optional;

@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 ///
 /// @param prefix they begin with this text
 /// @param keys if there are any, only these
-record Selection(String prefix, Set<String> keys) {
+record KeySelection(String prefix, Set<String> keys) {
 
   /// The keys that both the options and the backup's own prefix allow.
   ///
   /// @throws CommandFailedException if the options name keys that the backup cannot have
-  static Selection of(String prefix, List<String> keys, String saved) {
+  static KeySelection of(String prefix, List<String> keys, String saved) {
     boolean overlaps = prefix.startsWith(saved) || saved.startsWith(prefix);
     if (!overlaps || !keys.stream().allMatch(key -> key.startsWith(saved))) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
           "the backup has only the keys under '" + OneLine.of(saved) + "'. Nothing was written.");
     }
-    return new Selection(prefix.startsWith(saved) ? prefix : saved, new TreeSet<>(keys));
+    return new KeySelection(prefix.startsWith(saved) ? prefix : saved, new TreeSet<>(keys));
   }
 
   boolean contains(String key) {

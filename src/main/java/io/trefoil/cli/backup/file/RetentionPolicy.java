@@ -12,7 +12,7 @@ import java.util.Set;
 /// @param newest how many of the newest backups stay
 /// @param days for how many of the newest days that have a backup the last one stays; days are in
 ///   UTC
-public record Retention(int newest, int days) {
+public record RetentionPolicy(int newest, int days) {
 
   /// The times of the backups that stay.
   Set<Instant> kept(List<Instant> times) {
