@@ -363,7 +363,13 @@ class BackupCommandTest {
     assertEquals(1, run("restore", saved.toString(), "--open"));
 
     assertTrue(captured.err().contains("does not wait for a restore"), captured.err());
-    RealNode.request().header("Trefoil-Restore", "true").put("/v1/kv/key").then().statusCode(409);
+    // The description names this answer once, and not for each operation.
+    RealNode.request()
+        .noFilters()
+        .header("Trefoil-Restore", "true")
+        .put("/v1/kv/key")
+        .then()
+        .statusCode(409);
     assertStore();
   }
 
