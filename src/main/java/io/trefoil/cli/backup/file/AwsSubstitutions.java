@@ -2,13 +2,9 @@ package io.trefoil.cli.backup.file;
 
 import com.oracle.svm.core.annotate.Substitute;
 import com.oracle.svm.core.annotate.TargetClass;
-import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.checksums.SdkChecksum;
 import software.amazon.awssdk.checksums.spi.ChecksumAlgorithm;
-import software.amazon.awssdk.http.auth.spi.signer.AsyncSignRequest;
-import software.amazon.awssdk.http.auth.spi.signer.AsyncSignedRequest;
-import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
-import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4aHttpSigner;
 
 /// For the native executable: replaces the methods of the AWS SDK that refer to its optional C
 /// library, which Trefoil neither has nor needs. The builder refuses references to missing classes.
@@ -42,18 +38,13 @@ final class AwsSubstitutions {
     }
   }
 
-  @TargetClass(
-      className =
-          "software.amazon.awssdk.http.auth.aws.crt.internal.signer.DefaultAwsCrtV4aHttpSigner")
+  @TargetClass(AwsV4aHttpSigner.class)
   static final class MultiRegionSigner {
 
-    @Substitute
-    SignedRequest sign(SignRequest<?> request) {
-      throw missing();
-    }
+    private MultiRegionSigner() {}
 
     @Substitute
-    CompletableFuture<AsyncSignedRequest> signAsync(AsyncSignRequest<?> request) {
+    static AwsV4aHttpSigner create() {
       throw missing();
     }
   }
