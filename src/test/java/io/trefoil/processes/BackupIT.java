@@ -72,7 +72,8 @@ class BackupIT {
       writer.join();
     }
     try (RunningCluster cluster =
-        RunningCluster.start(3, home("second"), PARTITIONS, REPEATS, AWAIT)) {
+        RunningCluster.start(
+            3, home("second"), PARTITIONS, REPEATS, AWAIT, "trefoil.resp.flush-all=true")) {
       String all = cluster.endpoints(1, 2, 3);
       assertClosed(cluster, 1);
       Path other = folder.resolve("other");

@@ -118,6 +118,7 @@ class ObjectStorageIT {
       lines.add("key/" + i + "\t" + Base64.getEncoder().encodeToString(value));
     }
     Files.write(folder.resolve("records.tsv"), lines);
+    atNode("delete", "--all");
     atNode("load", folder + "/records.tsv", Retrying.OPTION);
   }
 
