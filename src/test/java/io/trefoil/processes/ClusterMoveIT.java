@@ -47,7 +47,7 @@ class ClusterMoveIT {
       node.process().destroyForcibly().waitFor();
       await(() -> !map.isCurrent());
       Files.move(folder.resolve("data"), folder.resolve("lost"));
-      settings.add("trefoil.cluster.await-restore=true");
+      settings.add("-Dtrefoil.cluster.await-restore=true");
       node.startAgain();
       assertEquals(
           0, captured.run("await-stable", "--wait=600", "-e", node.endpoint()), captured.err());

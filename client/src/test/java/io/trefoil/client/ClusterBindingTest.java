@@ -240,7 +240,7 @@ class ClusterBindingTest extends StandIns {
     try {
       return store.get("k").orElseThrow().text();
     } catch (NotDoneException e) {
-      return e.getMessage();
+      return String.valueOf(e.getMessage());
     }
   }
 }
