@@ -156,6 +156,16 @@ class ObjectStorageIT {
         .assertIs(1, "no credentials were found");
   }
 
+  /// The SDK loads the classes for a role by their names, which a native executable must know.
+  @Test
+  void aRoleIsAskedForAtTheTokenService() throws Exception {
+    String variables =
+        "AWS_SECRET_ACCESS_KEY= AWS_ROLE_ARN=arn:aws:iam::123456789012:role/backup AWS_REGION=us-east-1"
+            + " AWS_ENDPOINT_URL_STS=http://127.0.0.1:1 AWS_WEB_IDENTITY_TOKEN_FILE="
+            + Files.writeString(folder.resolve("identity"), "token");
+    run(variables, "backup", "s3://vault/x").assertIs(1, "Connection refused");
+  }
+
   @Test
   void aServerThatStopsAnsweringEndsTheBackup() throws Exception {
     signal("STOP");

@@ -11,6 +11,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.PartitionCondition;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.service.problem.JsonFormat;
@@ -33,6 +34,7 @@ public class ViewJson implements ObjectMapperCustomizer {
             .addSerializer(Ballot.class, as(Ballot::toString))
             .addSerializer(Version.class, as(Version::tag))
             .addSerializer(PartitionCondition.class, as(PartitionCondition::ordinal))
+            .addSerializer(RestoreState.Phase.class, as(JsonFormat::label))
             .addSerializer(MemberStatus.class, as(JsonFormat::label))
             .addSerializer(TimelineEntry.Severity.class, as(JsonFormat::label)));
   }

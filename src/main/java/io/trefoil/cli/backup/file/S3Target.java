@@ -35,6 +35,10 @@ final class S3Target implements BackupTarget {
   /// With the SDK's pauses, these attempts bridge about ten seconds without a server.
   private static final int ATTEMPTS = 8;
 
+  /// Finds one provider's reason in the SDK's list of all that it has tried.
+  private static final String WEB_IDENTITY_FAILURE =
+      "(?s).*WebIdentityTokenFileCredentialsProvider\\(\\): (.*?), ProfileCredentialsProvider.*";
+
   private final String bucket;
   private final String path;
   private final Duration timeout;
@@ -164,7 +168,13 @@ final class S3Target implements BackupTarget {
           "the server did not answer within %d s (--retry-timeout)".formatted(timeout.toSeconds());
       case AwsServiceException refusal -> cause(refusal);
       case SdkException _ when message.startsWith("Unable to load credentials") ->
-          "no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS profile or role";
+          variable("AWS_ROLE_ARN")
+              .map(
+                  role ->
+                      "the role %s cannot be assumed: %s"
+                          .formatted(role, message.replaceFirst(WEB_IDENTITY_FAILURE, "$1")))
+              .orElse(
+                  "no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS profile or role");
       case SdkException _ when message.startsWith("Unable to load region") ->
           "no region was found; set AWS_REGION, or AWS_ENDPOINT_URL_S3 for a server other than Amazon's";
       case SdkException _ when failure.getCause() instanceof IOException cause ->
