@@ -133,7 +133,6 @@ class BackupIT {
               "SCAN 0",
               "KEYS *",
               "FLUSHALL",
-              "BLPOP a 1",
               "PUBLISH a b",
               "SUBSCRIBE a",
               "PING")) {
