@@ -192,7 +192,7 @@ class ClusterBindingTest extends StandIns {
   @Test
   void aHeldLockIsLostByAMove() throws Exception {
     Trefoil store = client(first);
-    HeldLock held = store.lock("a").ttl(Duration.ofHours(1)).acquire();
+    HeldLock held = store.lock("locks/a").ttl(Duration.ofHours(1)).acquire();
 
     first.passTo("B", "A");
     read(store);
