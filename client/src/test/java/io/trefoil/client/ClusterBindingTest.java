@@ -63,6 +63,9 @@ class ClusterBindingTest extends StandIns {
         watches.add(exchange);
         return Reply.begun("event: begin\nid: " + id + "\ndata: {\"resumed\":false}\n\n");
       }
+      if (path.equals("/v1/kv") && exchange.getRequestURI().getQuery().contains("locks")) {
+        return Reply.done("{\"keys\":[]}");
+      }
       if (path.equals("/v1/kv")) {
         return Reply.done(
             "{\"keys\":[{\"key\":\"k\",\"version\":\"1\",\"value\":\"" + id + "\"}]}");

@@ -139,7 +139,7 @@ public final class StandIn implements AutoCloseable {
       return isFrozen ? Reply.NEVER : probeReply;
     }
     if (exchange.getRequestURI().getPath().equals("/v1/cluster/routes")) {
-      return isFrozen ? Reply.NEVER : Reply.done(routes);
+      return isFrozen ? Reply.NEVER : routes.isEmpty() ? probeReply : Reply.done(routes);
     }
     seen.add(new Seen(exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body));
     return isFrozen ? Reply.NEVER : replies.get(Math.min(seen.size(), replies.size()) - 1);
