@@ -182,7 +182,7 @@ class TransfersIT {
     Map<String, Long> balances = new TreeMap<>();
     try (BackupTarget target = BackupTarget.of(path.toString(), Duration.ZERO)) {
       new Backups(target)
-          .choose(true)
+          .choose(true, _ -> {})
           .forEach(saved -> balances.put(saved.key().text(), number(saved.value())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -157,7 +157,7 @@ public final class RestoreCommand extends ResultCommand {
         printResult(list, BackupList.text(list));
         return;
       }
-      Backup backup = new Backups(target).choose(open);
+      Backup backup = new Backups(target).choose(open, console::message);
       KeySelection selection = select(backup.manifest());
       check(backup, selection);
       if (!checkOnly) {
@@ -197,8 +197,8 @@ public final class RestoreCommand extends ResultCommand {
     if (state.phase() == Phase.NEVER_CLOSED) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
-          "this cluster does not wait for a restore: it was founded without trefoil.cluster.await-restore."
-              + " Found a new one with that setting, or leave --open out. Nothing was done.");
+          "this cluster does not wait for a restore: it was founded without trefoil.cluster.await-restore"
+              + " (with Helm: restore.from). Found a new one with that setting, or leave --open out (with Helm: remove restore.from). Nothing was done.");
     }
     if (state.phase() == Phase.OPENED) {
       report.add(

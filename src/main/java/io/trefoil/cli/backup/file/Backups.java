@@ -109,8 +109,9 @@ public record Backups(BackupTarget target) {
   /// series of a cluster that another one has replaced are skipped.
   ///
   /// @param needsAllKeys whether to skip the backups of a prefix, if there are others
+  /// @param warnings is told of each newer backup that is not finished
   /// @throws CommandFailedException if there is none, or if the choice is not clear
-  public Backup choose(boolean needsAllKeys) throws IOException {
+  public Backup choose(boolean needsAllKeys, Consumer<String> warnings) throws IOException {
     if (target.list("").contains(Manifest.NAME)) {
       return open("");
     }
@@ -124,6 +125,11 @@ public record Backups(BackupTarget target) {
                 .map(older -> ". The backup before it is " + target.address(older.name))
                 .orElse("");
         throw new CommandFailedException(ExitCode.REFUSED, reason + advice + ". Nothing was done.");
+      }
+      if (folder instanceof Unfinished(var name) && name.compareTo(begun) > 0) {
+        warnings.accept(
+            "skipping %s: it is not finished, or its %s is lost"
+                .formatted(target.address(name), Manifest.NAME));
       }
     }
     return open(newest.orElseThrow(this::noBackup).name + "/");

@@ -97,7 +97,7 @@ class BackupsTest {
 
     assertThrows(IOException.class, () -> save(FIRST, "", 0));
 
-    assertEquals(first, backups().choose(false));
+    assertEquals(first, backups().choose(false, _ -> {}));
   }
 
   @Test
@@ -107,10 +107,10 @@ class BackupsTest {
     Backup newest = save(SECOND, "", 1);
     Files.delete(Path.of(save(SECOND, "", 2).address(), Manifest.NAME));
 
-    assertEquals(newest, backups().choose(false));
+    assertEquals(newest, backups().choose(false, _ -> {}));
     assertEquals(
         newest.manifest(),
-        new Backups(new FolderTarget(Path.of(newest.address()))).choose(false).manifest());
+        new Backups(new FolderTarget(Path.of(newest.address()))).choose(false, _ -> {}).manifest());
   }
 
   @Test
@@ -119,7 +119,7 @@ class BackupsTest {
     Backup part = save(FIRST, "orders/", 1);
     assertTrue(
         refusal(false).contains(part.address() + " (cluster 'shop', 0 records under 'orders/')"));
-    assertEquals(full, backups().choose(true));
+    assertEquals(full, backups().choose(true, _ -> {}));
 
     Backup foreign = save(STRANGER, "", 2);
     String message = refusal(true);
@@ -130,7 +130,7 @@ class BackupsTest {
   void anOlderBackupIsNotTakenInSilenceForADamagedOne() throws Exception {
     Files.writeString(Path.of(save(FIRST, "", 0).address(), Manifest.NAME), "{");
     Backup good = save(FIRST, "", 1);
-    assertEquals(good, backups().choose(false));
+    assertEquals(good, backups().choose(false, _ -> {}));
 
     Files.writeString(Path.of(save(FIRST, "", 2).address(), Manifest.NAME), "{");
     assertTrue(refusal(false).contains("The backup before it is " + good.address()));
@@ -164,7 +164,7 @@ class BackupsTest {
   }
 
   private String refusal(boolean needsAllKeys) {
-    return assertThrows(CommandFailedException.class, () -> backups().choose(needsAllKeys))
+    return assertThrows(CommandFailedException.class, () -> backups().choose(needsAllKeys, _ -> {}))
         .getMessage();
   }
 
