@@ -137,6 +137,11 @@ public final class ClientProfile {
     return variable("endpoint").or(() -> line("endpoint"));
   }
 
+  /// The token in `TREFOIL_TOKEN`, unless `TREFOIL_TOKEN_FILE` is set too.
+  Optional<String> token() {
+    return variable("token").filter(_ -> variable("token-file").isEmpty()).map(String::strip);
+  }
+
   /// The file for an option. A relative path in the profile begins at the profile's folder.
   Optional<Path> file(String option) {
     return variable(option)

@@ -65,7 +65,8 @@ public final class EndpointOptions {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "A file with the token for the nodes. Default: TREFOIL_TOKEN_FILE.")
+      description =
+          "A file with the token for the nodes. Default: TREFOIL_TOKEN_FILE, else the token in TREFOIL_TOKEN.")
   private Path tokenFile;
 
   @Option(
@@ -114,7 +115,9 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if a file is wrong
   public List<String> headers() {
     List<String> headers = new ArrayList<>(ofHeaderFile());
-    checked(() -> file(tokenFile, "token-file").map(Credentials::readToken))
+    checked(
+            () ->
+                tokenVariable().or(() -> file(tokenFile, "token-file").map(Credentials::readToken)))
         .ifPresent(token -> headers.addAll(List.of("Authorization", "Bearer " + token)));
     return headers;
   }
@@ -169,7 +172,8 @@ public final class EndpointOptions {
       throw new CommandFailedException(ExitCode.USAGE, "the list of endpoints is empty");
     }
     boolean hasToken =
-        file(tokenFile, "token-file").isPresent()
+        tokenVariable().isPresent()
+            || file(tokenFile, "token-file").isPresent()
             || checked(() -> new Credentials(ofHeaderFile(), Optional.empty(), Optional.empty()))
                 .areSecret();
     return checked(
@@ -211,6 +215,10 @@ public final class EndpointOptions {
     return ProgramName.withArguments(text, arguments);
   }
 
+  private Optional<String> tokenVariable() {
+    return tokenFile == null ? profile().token() : Optional.empty();
+  }
+
   private Optional<Path> file(Path option, String name) {
     return option == null ? profile().file(name) : Optional.of(option);
   }
@@ -247,7 +255,11 @@ public final class EndpointOptions {
           renewable.map(HeaderFile::read).filter(read -> !read.isEmpty()).ifPresent(latest::set);
           return latest.get();
         });
-    file(tokenFile, "token-file").ifPresent(file -> checked(() -> builder.tokenFile(file)));
+    checked(
+        () ->
+            tokenVariable()
+                .map(builder::token)
+                .or(() -> file(tokenFile, "token-file").map(builder::tokenFile)));
     tls().map(ClientTls::context).ifPresent(builder::sslContext);
     return builder;
   }

@@ -37,7 +37,7 @@ public final class Failures {
 
   private static String advice(RequestProblem problem) {
     if (problem.name().equals("unauthenticated")) {
-      return " A command takes its token from --token-file or TREFOIL_TOKEN_FILE.";
+      return " A command takes its token from --token-file, TREFOIL_TOKEN_FILE or TREFOIL_TOKEN.";
     }
     return problem.detail().contains("no TLS connection")
         ? "; check --ca and --cert. For a node without TLS, begin its address with http://"

@@ -49,6 +49,15 @@ class ClientProfileTest {
   }
 
   @Test
+  void aTokenInAVariableYieldsToAFileInOneAndToAChosenContext() {
+    var token = Map.of("TREFOIL_TOKEN", "t");
+    var both = Map.of("TREFOIL_TOKEN", "t", "TREFOIL_TOKEN_FILE", "/b");
+    assertEquals(Optional.of("t"), profile(token, Optional.empty()).token());
+    assertEquals(Optional.empty(), profile(both, Optional.empty()).token());
+    assertEquals(Optional.empty(), profile(token, Optional.of("test")).token());
+  }
+
+  @Test
   void aChosenContextDoesNotGetTheTokenOfAnotherCluster() {
     var variables = Map.of("TREFOIL_ENDPOINT", "http://a:1", "TREFOIL_TOKEN_FILE", "/b");
     var chosen = profile(variables, Optional.of("test"));
