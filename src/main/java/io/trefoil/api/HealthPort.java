@@ -5,6 +5,8 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.vertx.http.runtime.VertxHttpConfig;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.ProblemAnswers;
+import io.trefoil.runtime.NodeStatus;
+import io.trefoil.runtime.settings.SeedDiscovery;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemKind;
@@ -21,8 +23,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// A second port for health and metrics, `trefoil.health-port`. It serves nothing else, and always
-/// plain HTTP: probes and Prometheus need no certificate where clients use TLS.
+/// A second port for health and metrics, `trefoil.health-port`. Besides those it serves only
+/// [SeedDiscovery], and always plain HTTP: probes and Prometheus need no certificate where clients
+/// use TLS.
 @Singleton
 public class HealthPort {
 
@@ -30,10 +33,12 @@ public class HealthPort {
   static final Pattern SERVED = Pattern.compile("/q/(metrics|health(/[a-z]+)?)");
 
   private final Router router;
+  private final NodeStatus status;
 
   /// A port for what this router serves.
   @Inject
-  HealthPort(Router router) {
+  HealthPort(Router router, NodeStatus status) {
+    this.status = status;
     this.router = router;
   }
 
@@ -72,6 +77,11 @@ public class HealthPort {
   private void answer(HttpServerRequest request) {
     if (SERVED.matcher(request.path()).matches()) {
       router.handle(request);
+    } else if (request.path().equals(SeedDiscovery.PATH) && status.isBound()) {
+      request
+          .response()
+          .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
+          .end(status.name() + " " + status.host());
     } else {
       request.response().putHeader(HttpHeaders.DATE, HttpDate.now());
       ProblemAnswers.refuse(

@@ -59,7 +59,7 @@ public class NodeStatus {
   }
 
   /// The operator's name for the node; empty until the settings have been read.
-  String name() {
+  public String name() {
     return name;
   }
 
@@ -96,7 +96,7 @@ public class NodeStatus {
   }
 
   /// The host that the node advertises; empty until its sockets are bound.
-  String host() {
+  public String host() {
     return host;
   }
 

@@ -203,6 +203,7 @@ public final class TestCluster implements AutoCloseable {
         settings,
         fixed,
         peer,
+        Optional.empty(),
         LiveSetting.of(keys.getOrDefault(name, ClusterKeys.NONE)),
         PeerCipher.AES_256_GCM,
         folder.resolve(name),

@@ -38,8 +38,8 @@ final class NodeTicker {
   /// Names are resolved every 5 s, so that a seed that has moved is found soon.
   private static final long RESOLVE_TICKS = Duration.ofSeconds(5).toMillis() / TICK_MILLIS;
 
-  /// A node without a cluster map can do nothing until it finds its seeds, so it asks more often.
-  private static final long FIRST_RESOLVE_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
+  /// A node without a lease can do nothing until it finds the others, so it asks more often.
+  private static final long SEARCH_RESOLVE_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
 
   private static final long REPEAT_TICKS = Duration.ofSeconds(30).toMillis() / TICK_MILLIS;
 
@@ -59,6 +59,7 @@ final class NodeTicker {
   private final DiskWatch disk;
   private final DamageWatch damage;
   private final ClusterReports reports;
+  private volatile boolean isSearching = true;
   private long timer = -1;
   private long ticks;
   private List<Long> judgedVersions = List.of();
@@ -88,7 +89,10 @@ final class NodeTicker {
     this.publisher = new EventPublisher(vertx.eventBus());
     this.resolution =
         new BlockingTask<>(
-            vertx, resolver::resolve, this::resolved, "The seeds cannot be resolved");
+            vertx,
+            () -> resolver.resolve(isSearching),
+            this::resolved,
+            "The seeds cannot be resolved");
     this.disk = disk;
     this.damage = damage;
     this.reports = reports;
@@ -106,7 +110,8 @@ final class NodeTicker {
   }
 
   private void tick() {
-    if (ticks % (node.map().isPresent() ? RESOLVE_TICKS : FIRST_RESOLVE_TICKS) == 0) {
+    isSearching = !node.mayVote();
+    if (ticks % (isSearching ? SEARCH_RESOLVE_TICKS : RESOLVE_TICKS) == 0) {
       resolution.run();
     }
     ticks++;

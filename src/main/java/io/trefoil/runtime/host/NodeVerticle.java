@@ -218,8 +218,9 @@ public final class NodeVerticle extends AbstractVerticle {
         vertx.eventBus().localConsumer(OperationCall.addressOf(services.address()), host::execute);
     transport.start(host);
     host.deliver(new Notice.Started());
-    List<Address> seeds = settings.seeds();
-    SeedResolver resolver = new SeedResolver(seeds, settings.address().host().contains(":"));
+    var resolver =
+        new SeedResolver(
+            settings.seeds(), settings.name(), settings.address(), configuration.discovery());
     DiskWatch disk = new DiskWatch(vertx, store, host, metrics);
     var damage = new DamageWatch(vertx, node, settings, store, commands, services.restart());
     ticker =

@@ -24,6 +24,7 @@ public final class EnvironmentCheck {
           "TREFOIL_HEADER_FILE",
           "TREFOIL_JDK_PLACES",
           "TREFOIL_FENCING_TOKEN",
+          "TREFOIL_TOKEN",
           "TREFOIL_TOKEN_FILE");
 
   /// What Kubernetes sets in every pod for a service whose name begins with "trefoil".

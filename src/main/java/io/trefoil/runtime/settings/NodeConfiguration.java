@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The settings of one node, checked and converted.
@@ -21,6 +22,7 @@ import java.util.Set;
 ///   any port will do
 /// @param fixed what was set about the founding of the cluster
 /// @param listen the address that the sockets are bound to; port 0 for any that is free
+/// @param discovery a load balancer in front of the health ports of all nodes, if there is one
 /// @param keys the keys that encrypt packets
 /// @param cipher what the node encrypts with
 /// @param dataDir the folder of the node's state
@@ -34,6 +36,7 @@ public record NodeConfiguration(
     NodeSettings node,
     FixedSettings fixed,
     Address listen,
+    Optional<Address> discovery,
     LiveSetting<ClusterKeys> keys,
     PeerCipher cipher,
     Path dataDir,

@@ -6,7 +6,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Resolves the host names of the seeds. This is repeated, because names get new addresses when
@@ -17,14 +20,21 @@ import java.util.stream.Stream;
 public final class SeedResolver {
 
   private final List<Address> seeds;
-  private final boolean prefersIpv6;
+  private final String ownName;
+  private final Address own;
+  private final Optional<SeedDiscovery> discovery;
 
   /// A resolver for one list of seeds.
   ///
-  /// @param prefersIpv6 which addresses to use if a name has both kinds
-  public SeedResolver(List<Address> seeds, boolean prefersIpv6) {
+  /// @param own this node's address. If a name has addresses of both families, those of its family
+  ///   are used
+  /// @param discovery a load balancer in front of the nodes' health ports, if there is one
+  public SeedResolver(
+      List<Address> seeds, String ownName, Address own, Optional<Address> discovery) {
     this.seeds = seeds;
-    this.prefersIpv6 = prefersIpv6;
+    this.ownName = ownName;
+    this.own = own;
+    this.discovery = discovery.map(SeedDiscovery::new);
   }
 
   /// Switches off Java's own cache of host names, for the whole process. This has an effect only
@@ -48,16 +58,31 @@ public final class SeedResolver {
   public record Resolved(List<Address> addresses, List<String> unknown) {}
 
   /// Resolves all names.
-  public Resolved resolve() {
+  ///
+  /// @param isSearching whether the node has yet to find its cluster. A seed whose host name begins
+  ///   with the name of a node and a dot is then where that node says it is, if there is a
+  ///   [SeedDiscovery]
+  public Resolved resolve(boolean isSearching) {
+    Map<String, String> discovered = new LinkedHashMap<>();
+    if (isSearching && discovery.isPresent()) {
+      discovered.putAll(discovery.get().ask());
+      // Not every network lets a node reach itself through a load balancer.
+      discovered.put(ownName, own.host());
+    } else {
+      discovery.ifPresent(SeedDiscovery::forget);
+    }
     List<String> unknown = new ArrayList<>();
     List<Address> addresses =
-        seeds.stream().flatMap(seed -> lookUp(seed, unknown)).distinct().toList();
+        seeds.stream().flatMap(seed -> lookUp(seed, discovered, unknown)).distinct().toList();
     return new Resolved(addresses, unknown);
   }
 
-  private Stream<Address> lookUp(Address seed, List<String> unknown) {
+  private Stream<Address> lookUp(
+      Address seed, Map<String, String> discovered, List<String> unknown) {
+    boolean prefersIpv6 = own.host().contains(":");
+    String host = discovered.getOrDefault(seed.host().split("\\.", 2)[0], seed.host());
     try {
-      List<InetAddress> all = List.of(InetAddress.getAllByName(seed.host()));
+      List<InetAddress> all = List.of(InetAddress.getAllByName(host));
       List<InetAddress> preferred =
           all.stream().filter(one -> one instanceof Inet6Address == prefersIpv6).toList();
       return (preferred.isEmpty() ? all : preferred)

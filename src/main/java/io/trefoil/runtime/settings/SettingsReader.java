@@ -60,6 +60,7 @@ public final class SettingsReader {
         node(http, memory),
         new FixedSettings(settings.cluster().partitions(), settings.ring().virtualNodes()),
         listen(),
+        settings.cluster().discovery().map(text -> parse("trefoil.cluster.discovery", text)),
         keys,
         settings.peer().cipher(),
         settings.node().dataDir(),

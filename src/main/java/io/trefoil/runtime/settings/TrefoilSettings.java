@@ -189,6 +189,12 @@ public interface TrefoilSettings {
     /// on the seeds. It is ignored once the cluster exists.
     @WithDefault("false")
     boolean awaitRestore();
+
+    /// A load balancer in front of the health ports of all nodes, as `host:port`. A node that looks
+    /// for its seeds asks there for their addresses, which name servers may not have yet. A seed's
+    /// host name must begin with its node's name and a dot. If not set: only name servers are
+    /// asked.
+    Optional<String> discovery();
   }
 
   /// The connection to other nodes.

@@ -37,6 +37,7 @@ public record DeclaredSetting(String key, Method method) {
           "cluster.replication",
           "cluster.max-version",
           "cluster.await-restore",
+          "cluster.discovery",
           "health-port",
           "peer.host",
           "peer.port",
