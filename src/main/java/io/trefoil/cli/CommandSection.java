@@ -3,6 +3,7 @@ package io.trefoil.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
+import io.trefoil.cli.access.ChartSecretsCommand;
 import io.trefoil.cli.access.InitCommand;
 import io.trefoil.cli.access.TokenCommand;
 import io.trefoil.cli.backup.BackupCommand;
@@ -61,6 +62,7 @@ record CommandSection(String heading, List<Object> commands) {
             new InitCommand(),
             new TokenCommand(),
             new CompletionCommand(),
+            new ChartSecretsCommand(),
             new AotTrainingCommand()),
         of(
             "Work with keys",

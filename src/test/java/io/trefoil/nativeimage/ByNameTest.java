@@ -64,6 +64,8 @@ class ByNameTest {
           // Maps and lists.
           "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.
+          "cli.access.KubernetesSecrets.send -> ObjectMapper.readValue",
+          "cli.access.KubernetesSecrets.send -> ObjectMapper.writeValue",
           "cli.backup.file.Manifest.encode -> ObjectWriter.writeValueAsBytes",
           "cli.load.LoadState.save -> ObjectMapper.writeValueAsBytes",
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
