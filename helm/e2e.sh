@@ -3,7 +3,7 @@
 # deleted, all pods are rolled, and the release is scaled from three to five and back to three, once by a
 # rollback and once by an upgrade. The pods have TLS; their certificate is renewed, and a backup is made.
 # While the pods are rolled, a client that never retries uses the service, and none of its requests may fail.
-# Then comes the drill of e2e/drill.sh: the whole cluster is lost, and comes back from S3.
+# That is the part "operations". The parts "company" and "drill" are in the folder e2e.
 set -euo pipefail
 
 usage() {
@@ -21,15 +21,18 @@ processors, lower resources.requests.cpu in a file for --values.
   --records N             how many records are loaded; default 2000
   --load SECONDS          how long the client runs; the pods must be rolled by then; default 300
   --timeout DURATION      for each step, such as 10m; default 10m
+  --java-image IMAGE      for the parts company and drill: an image with sh, tar and a JDK 25
   --s3-image IMAGE        for the drill: an image with sh and SeaweedFS's weed on its path
-  --java-image IMAGE      for the drill: an image with sh and a JDK 25
   --jars FOLDER           for the drill: a build, whose Java client is used; default target/quarkus-app
-  --only-drill            run nothing but the drill
+  --shop FOLDER           for the part company: a build of examples/shop; default its target/quarkus-app
+  --only PART             run nothing but one part
   --keep                  leave everything there afterwards
   --help
 
-The drill deletes the namespace twice, and restores the cluster from S3. It runs if its two images are given.
-The S3 server and a Java application run in the namespace NAME-outside.
+Each part runs if its images are given:
+  operations  renews a certificate, makes backups, rolls the pods under load, and scales
+  company     applies rendered manifests under a quota, rolls access back, and runs examples/shop
+  drill       deletes the namespace twice, and restores the cluster from S3 in the namespace NAME-outside
 
 Exit code 0: nothing was lost. 1: something was, a step or request failed, or the cluster was not stable when the
 rollout of a scale-up completed. 2: it cannot be run like this.
@@ -44,13 +47,13 @@ refuse() {
 
 image='' namespace=trefoil-e2e context='' values='' records=2000 load=300 timeout=10m keep=false
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-s3_image='' java_image='' jars=$here/../target/quarkus-app only_drill=false
+s3_image='' java_image='' jars=$here/../target/quarkus-app shop=$here/../examples/shop/target/quarkus-app only=''
 while [ $# -gt 0 ]; do
   case $1 in
     --help) usage; exit 0 ;;
     --keep) keep=true; shift; continue ;;
-    --only-drill) only_drill=true; shift; continue ;;
-    --image | --namespace | --context | --values | --records | --load | --timeout | --s3-image | --java-image | --jars)
+    --image | --namespace | --context | --values | --records | --load | --timeout | --s3-image | --java-image | --jars | \
+      --shop | --only)
       [ $# -ge 2 ] || refuse "$1 wants a value"
       option=${1#--}
       printf -v "${option//-/_}" '%s' "$2"
@@ -68,10 +71,16 @@ done
 [ -z "$values" ] || [ -r "$values" ] || refuse "--values names '$values', which cannot be read"
 namespaces=("$namespace")
 outside=$namespace-outside
-if $only_drill || [ -n "$s3_image$java_image" ]; then
+[[ $only =~ ^(|operations|company|drill)$ ]] || refuse "--only is '$only'; it is operations, company or drill"
+parts=${only:-operations${java_image:+ company}${s3_image:+ drill}}
+if [[ $parts == *drill* ]]; then
   [ -n "$s3_image" ] && [ -n "$java_image" ] || refuse "the drill needs both --s3-image and --java-image"
   [ -r "$jars/quarkus-run.jar" ] || refuse "'$jars' has no build: run ./mvnw package -DskipTests, or give --jars"
   namespaces+=("$outside")
+fi
+if [[ $parts == *company* ]]; then
+  [ -n "$java_image" ] || refuse "the part company needs --java-image"
+  [ -r "$shop/quarkus-run.jar" ] || refuse "'$shop' has no build: see examples/shop/README.md, or give --shop"
 fi
 for program in kubectl helm openssl; do
   command -v "$program" >/dev/null || refuse "$program is not on the PATH"
@@ -110,8 +119,9 @@ cleanup() {
     echo "e2e: FAILED; how things stand:" >&2
     k get pods,pvc -o wide >&2 || true
     k logs -l app.kubernetes.io/component=node --tail=20 --prefix >&2 || true
-    k logs -l 'app.kubernetes.io/component in (backup, restore)' --tail=20 --prefix >&2 || true
-    [ -z "$java_image" ] || k -n "$outside" logs application --tail=20 >&2 || true
+    k logs -l 'app.kubernetes.io/component in (backup, restore, secrets, scale-down, test)' --all-containers --ignore-errors \
+      --tail=20 --prefix >&2 || true
+    [[ $parts != *drill* ]] || k -n "$outside" logs application --tail=20 >&2 || true
   fi
   if $keep; then
     echo "e2e: left in ${namespaces[*]}"
@@ -128,11 +138,22 @@ step() { echo "e2e: $(date -u +%H:%M:%S) $*"; }
 
 # The chart with the values of this part of the run, those of --values, and those given here. Only the script
 # starts backups: the schedule names a leap day.
-upgrade() {
+chart() {
   local more=()
   [ -z "$values" ] || more=(-f "$values")
-  h upgrade --install "$release" "$chart" -f "$scratch/values.yaml" "${more[@]}" --set 'backup.schedule=0 0 29 2 *' \
-    --set-string "image.repository=${image%:*},image.tag=${image##*:}" --timeout "$timeout" "$@" >/dev/null
+  h "$1" "$release" "$chart" -f "$scratch/values.yaml" "${more[@]}" --set 'backup.schedule=0 0 29 2 *' \
+    --set-string "image.repository=${image%:*},image.tag=${image##*:}" "${@:2}"
+}
+
+upgrade() { chart upgrade --install --timeout "$timeout" "$@" >/dev/null; }
+
+make_backup_claim() {
+  k create -f - >/dev/null <<END
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: e2e-backups}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+END
 }
 
 # Runs the CronJob once, as a job with this name.
@@ -193,9 +214,11 @@ five() {
   check
 }
 
-# Starts a job that sends 100 requests a second to the service. It has the token and the authority of a backup.
+# Starts a job that sends 100 requests a second to the service: SCHEME SECONDS. It has the token and the authority of a
+# backup.
 start_client() {
-  local bench="trefoil bench -e https://$set_name:8080 --rate 100 --warm-up 15 --seconds $load"
+  local bench="trefoil bench -e $1://$set_name:8080 --rate 100 --warm-up 15 --seconds $2"
+  k delete job e2e-client --ignore-not-found >/dev/null
   k create job e2e-client --from="cronjob/$set_name-backup" --dry-run=client -o json |
     k patch --local -f - -o json -p '{"metadata": {"ownerReferences": null}, "spec": {"backoffLimit": 0, "template":
       {"spec": {"containers": [{"name": "backup", "command": ["sh", "-c", "'"$bench"'"]}]}}}}' |
@@ -210,7 +233,7 @@ check_client() {
     { echo "e2e: the client has ended before the rollout; raise --load" >&2; exit 1; }
   k wait --for=condition=complete job/e2e-client --timeout="$((load + 60))s"
   k logs job/e2e-client | tee "$scratch/client.log"
-  grep -q ', 0 failed$' "$scratch/client.log" || { echo "e2e: requests failed while the pods were rolled" >&2; exit 1; }
+  grep -q ', 0 failed$' "$scratch/client.log" || { echo "e2e: requests have failed" >&2; exit 1; }
 }
 
 # The two last pods are gone.
@@ -220,95 +243,95 @@ three() {
   check
 }
 
+operations() {
+  step "installs three pods"
+  cat >"$scratch/values.yaml" <<END
+tls: {existingSecret: e2e-tls}
+backup: {existingClaim: e2e-backups, keep: 1, keepDays: 0}
+END
+  make_backup_claim
+  certify 1
+  upgrade --set replicas=3
+  settle
+  h test "$release" --timeout "$timeout"
+
+  step "loads $records records"
+  load_records value
+  check
+
+  step "renews the certificate; the pods take it without a restart"
+  certify 2
+  for pod in "$set_name"-{0,1,2}; do
+    end=$((SECONDS + 300))
+    until [[ $(k logs "$pod" -c trefoil) == *"was read again: the certificate 'CN=e2e-2'"* ]]; do
+      [ "$SECONDS" -lt "$end" ] || { echo "e2e: $pod does not take the new certificate" >&2; exit 1; }
+      sleep 2
+    done
+  done
+  check
+
+  step "makes two backups, of which one stays"
+  back_up e2e-backup-1
+  back_up e2e-backup-2
+  [[ $(k logs job/e2e-backup-2) == *"Deleted the backup"* ]] ||
+    { echo "e2e: the older backup was not deleted" >&2; exit 1; }
+
+  step "deletes a pod"
+  k delete pod "$set_name-1" --wait=true >/dev/null
+  sleep 2 # until the controller has counted
+  settle
+  check
+
+  step "rolls all pods under load"
+  start_client https "$load"
+  upgrade --set replicas=3 --set-string "podAnnotations.e2e=$(date +%s)"
+  settle
+  step "waits for the client"
+  check_client
+  check
+  annotation=$(k get statefulset "$set_name" -o 'jsonpath={.spec.template.metadata.annotations.e2e}')
+
+  step "scales to five; nothing may restart"
+  before=$(k get pods -l app.kubernetes.io/component=node -o 'jsonpath={.items[*].metadata.uid}')
+  five
+  after=$(k get pods -l app.kubernetes.io/component=node -o 'jsonpath={.items[*].metadata.uid}')
+  for uid in $before; do
+    [[ " $after " == *" $uid "* ]] || { echo "e2e: a pod was restarted by scaling" >&2; exit 1; }
+  done
+
+  step "rolls back to three; the two last ones hand over first"
+  h rollback "$release" --timeout "$timeout" >/dev/null
+  three
+
+  step "scales to five again, with the volumes of before"
+  five
+
+  step "scales back to three; the two last ones hand over first"
+  upgrade --set replicas=3 --set-string "podAnnotations.e2e=$annotation"
+  three
+}
+
+# Deletes the namespace with its volumes and secrets, and makes an empty one of the same name.
+lose_namespace() {
+  kubectl "${in_context[@]}" delete namespace "$namespace" --timeout="$timeout" >/dev/null
+  kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
+}
+
+# shellcheck source=helm/e2e/company.sh
+. "$here/e2e/company.sh"
 # shellcheck source=helm/e2e/drill.sh
 . "$here/e2e/drill.sh"
 
 kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
 made=true
 
-if $only_drill; then
-  drill
-  step "nothing was lost"
-  exit
-fi
-
-step "installs three pods"
-cat >"$scratch/values.yaml" <<END
-tls: {existingSecret: e2e-tls}
-backup: {existingClaim: e2e-backups, keep: 1, keepDays: 0}
-END
-k create -f - >/dev/null <<END
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: e2e-backups}
-spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
-END
-certify 1
-upgrade --set replicas=3
-settle
-h test "$release" --timeout "$timeout"
-
-step "loads $records records"
-load_records value
-check
-
-step "renews the certificate; the pods take it without a restart"
-certify 2
-for pod in "$set_name"-{0,1,2}; do
-  end=$((SECONDS + 300))
-  until [[ $(k logs "$pod" -c trefoil) == *"was read again: the certificate 'CN=e2e-2'"* ]]; do
-    [ "$SECONDS" -lt "$end" ] || { echo "e2e: $pod does not take the new certificate" >&2; exit 1; }
-    sleep 2
-  done
+step "runs these parts: $parts"
+for part in $parts; do
+  if [[ $parts != "$part"* ]]; then
+    h uninstall "$release" >/dev/null
+    lose_namespace
+  fi
+  "$part"
 done
-check
-
-step "makes two backups, of which one stays"
-back_up e2e-backup-1
-back_up e2e-backup-2
-[[ $(k logs job/e2e-backup-2) == *"Deleted the backup"* ]] ||
-  { echo "e2e: the older backup was not deleted" >&2; exit 1; }
-
-step "deletes a pod"
-k delete pod "$set_name-1" --wait=true >/dev/null
-sleep 2 # until the controller has counted
-settle
-check
-
-step "rolls all pods under load"
-start_client
-upgrade --set replicas=3 --set-string "podAnnotations.e2e=$(date +%s)"
-settle
-step "waits for the client"
-check_client
-check
-annotation=$(k get statefulset "$set_name" -o 'jsonpath={.spec.template.metadata.annotations.e2e}')
-
-step "scales to five; nothing may restart"
-before=$(k get pods -l app.kubernetes.io/component=node -o 'jsonpath={.items[*].metadata.uid}')
-five
-after=$(k get pods -l app.kubernetes.io/component=node -o 'jsonpath={.items[*].metadata.uid}')
-for uid in $before; do
-  [[ " $after " == *" $uid "* ]] || { echo "e2e: a pod was restarted by scaling" >&2; exit 1; }
-done
-
-step "rolls back to three; the two last ones hand over first"
-h rollback "$release" --timeout "$timeout" >/dev/null
-three
-
-step "scales to five again, with the volumes of before"
-five
-
-step "scales back to three; the two last ones hand over first"
-upgrade --set replicas=3 --set-string "podAnnotations.e2e=$annotation"
-three
-
-if [ -n "$s3_image" ]; then
-  h uninstall "$release" >/dev/null
-  lose_namespace
-  drill
-else
-  step "leaves out the drill, which needs --s3-image and --java-image"
-fi
 
 step "nothing was lost"

@@ -71,12 +71,6 @@ give_credentials() {
     --from-literal=AWS_REGION=us-east-1 --from-literal="AWS_ENDPOINT_URL_S3=http://s3.$outside.svc:8333" >/dev/null
 }
 
-# Deletes the namespace with its volumes and secrets, and makes an empty one of the same name.
-lose_namespace() {
-  kubectl "${in_context[@]}" delete namespace "$namespace" --timeout="$timeout" >/dev/null
-  kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
-}
-
 # Starts a pod outside the cluster's namespace: NAME IMAGE SCRIPT ENV [PROBE]. It is never restarted.
 start_outside() {
   k -n "$outside" create -f - >/dev/null <<END
@@ -113,7 +107,8 @@ start_s3() {
 
 # The pod waits until the application and the jars of the client have been copied into it.
 start_application() {
-  local file endpoint=http://$set_name-peers.$namespace.svc.cluster.local:8080
+  local file domain=$namespace.svc.cluster.local:8080
+  local endpoint=http://$set_name-peers.$domain,http://$set_name.$domain
   start_outside application "$java_image" \
     "until [ -f start ]; do sleep 1; done; exec java -Xmx512m -cp '*' Application.java $endpoint $records" \
     "[{name: TOKEN, value: '$1'}]"

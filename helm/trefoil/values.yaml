@@ -8,7 +8,7 @@ replicas: 3
 # two, a rolling update interrupts the service.
 allowFewerThanThree: false
 
-# -- Used in the names of all objects instead of `trefoil`: RELEASE-NAMEOVERRIDE.
+# -- Used in the names of all objects instead of `trefoil`, or of the chart's alias: RELEASE-NAMEOVERRIDE.
 nameOverride: ""
 # -- Name of all objects, at most 40 characters. Neither of the two can change for a release: the pods' names
 # identify the nodes.
@@ -92,8 +92,12 @@ restore:
 access:
   # -- Secret that says who may use the HTTP API (docs/guides/security.md). Its entry `tokens` is the file that
   # `trefoil token` writes. Its entry `token` is the token of an operator: the pods use it when they stop and when
-  # the number of pods changes. Empty: the chart makes both at the first installation and keeps the token.
+  # the number of pods changes. Empty: the chart makes NAME-access with the token, and NAME-tokens with the file.
   existingSecret: ""
+  # -- Applications with their roles, such as {shop: ["writer:orders/", reader]}. Each gets the secret
+  # NAME-client-shop, with its token and the cluster's address, for `envFrom` (docs/operations/kubernetes.md, "An
+  # application's token"). Removing an entry revokes the token, and keeps the secret.
+  clients: {}
   # -- More lines of the token file, as `trefoil token` writes them. They have no secrets.
   tokens: []
   # -- Roles of clients without a token, such as [reader] or ["writer:public/"]. Empty: every client needs one.
@@ -157,6 +161,18 @@ persistence:
 resources:
   requests: {cpu: 500m, memory: 1Gi}
   limits: {memory: 1Gi}
+
+# -- The pods of all jobs, hooks and tests. They also get commonLabels, podLabels, podAnnotations, priorityClassName,
+# image.pullSecrets, the security contexts, nodeSelector, tolerations and affinity.nodeAffinity.
+jobs:
+  # -- What is not named here is as in `resources`, such as a limit of CPU. Backups and restores need a memory limit
+  # of at least 512Mi.
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 1Gi}
+  # -- These win over those of all pods, for example to keep a service mesh's sidecar out of the jobs.
+  podLabels: {}
+  podAnnotations: {}
 
 # -- JVM flags (JAVA_TOOL_OPTIONS). They replace the image's own flags; an image made by Dockerfile.aot has some.
 # The native executable ignores them.
@@ -241,6 +257,7 @@ serviceAccount:
   name: ""
   annotations: {}
 
+# -- Annotations and labels of all pods.
 podAnnotations: {}
 podLabels: {}
 

@@ -4,11 +4,22 @@
 set -eu
 set_name=$1 count=$2 seconds=$3 factor=${4:-3}
 
-if ! members=$(trefoil cluster --json) || [ "${members#*\"active\"}" = "$members" ]; then
+# Only the exit code 3 means that no node answers. With --json, the error is on standard output.
+code=0
+members=$(trefoil cluster --json) || code=$?
+if [ "$code" != 0 ] && [ "$code" != 3 ]; then
+  echo "$members"
+  echo "The members cannot be listed, so it is not known whether a pod must hand over its data."
+  echo "If this upgrade removes no pod, as when it changes the operator's token, give it scaleDown.enabled=false."
+  exit "$code"
+fi
+if [ "$code" = 3 ] || [ "${members#*\"active\"}" = "$members" ]; then
   echo "No node answers that knows the members."
   # Where names are answered and the first pod to go has none, no pod is to go.
-  getent hosts kubernetes.default.svc >/dev/null || exit 3
-  ! getent hosts "$set_name-$count.$set_name-peers" >/dev/null || exit 3
+  if ! getent hosts kubernetes.default.svc >/dev/null || getent hosts "$set_name-$count.$set_name-peers" >/dev/null; then
+    echo "There may be more than $count pods, and their data cannot be handed over. Repair the cluster first."
+    exit 3
+  fi
   echo "There are not more than $count pods: nothing to hand over."
   exit 0
 fi

@@ -42,8 +42,8 @@
 {{- if and (not $own) .Values.networkPolicy.enabled (not .Values.networkPolicy.peers) -}}
 {{- fail "cluster.externalSeeds is set, but networkPolicy.peers is empty: name the nodes outside this release, or set networkPolicy.enabled=false." -}}
 {{- end -}}
-{{- if and .Values.access.existingSecret (or .Values.access.tokens .Values.access.withoutToken) -}}
-{{- fail "access.existingSecret is set, and so are access.tokens or access.withoutToken: write those lines into the secret." -}}
+{{- if and .Values.access.existingSecret (or .Values.access.tokens .Values.access.withoutToken (values (.Values.access.clients | default dict) | compact)) -}}
+{{- fail "access.existingSecret is set, and so are access.clients, access.tokens or access.withoutToken: write those lines into the secret." -}}
 {{- end -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]*[a-z0-9])?$" (include "trefoil.name" .)) -}}
 {{- fail (printf "The objects of this release would be called %s, which is no name for a service: set fullnameOverride." (include "trefoil.name" .)) -}}
@@ -92,6 +92,10 @@
 {{- include "trefoil.backupChecks" . -}}
 {{- $existing := include "trefoil.existing" . | fromJson -}}
 {{- if $existing -}}
+{{- if ne (get $existing.metadata.labels "app.kubernetes.io/name") .Chart.Name -}}
+{{- fail (printf "An earlier chart has installed this release under the alias %s, but called its pods trefoil. Remove the alias to keep the pods and their data." .Chart.Name) -}}
+{{- end -}}
+{{- include "trefoil.volumeChecks" (dict "root" . "existing" $existing) -}}
 {{- $called := $existing.metadata.name -}}
 {{- if ne $called (include "trefoil.name" .) -}}
 {{- fail (printf "The StatefulSet of this release is called %s, and with another name the release would begin a new, empty cluster: set fullnameOverride=%s, or keep all earlier values with --reset-then-reuse-values." $called $called) -}}
@@ -105,6 +109,32 @@
 {{- fail (printf "The cluster of this release is called %s, and its name cannot change: set cluster.name=%s." $name $name) -}}
 {{- end -}}
 {{- end -}}
+{{- end -}}
+
+{{/* Kubernetes refuses these changes too, but does not say what to do: dict "root" $ "existing" STATEFULSET. */}}
+{{- define "trefoil.volumeChecks" -}}
+{{- $wanted := .root.Values.persistence -}}
+{{- $steps := "Kubernetes does not change the volumes of a StatefulSet. Keep the value, or follow docs/operations/kubernetes.md, \"A larger volume\"." -}}
+{{- range .existing.spec.volumeClaimTemplates -}}
+{{- $size := .spec.resources.requests.storage -}}
+{{- if ne (include "trefoil.bytes" $size) (include "trefoil.bytes" $wanted.size) -}}
+{{- fail (printf "persistence.size is %v, but this release has %s. %s" $wanted.size $size $steps) -}}
+{{- end -}}
+{{- if ne (toString .spec.storageClassName) (toString $wanted.storageClassName) -}}
+{{- fail (printf "persistence.storageClassName is %s, but this release has %s. %s" (toJson $wanted.storageClassName) (toJson .spec.storageClassName) $steps) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The bytes of a quantity. Kubernetes stores 1024Mi as 1Gi. */}}
+{{- define "trefoil.bytes" -}}
+{{- $text := include "trefoil.plain" . -}}
+{{- $unit := regexFind "[A-Za-z]*$" $text -}}
+{{- $bytes := trimSuffix $unit $text | float64 -}}
+{{- range until (get (dict "m" 0 "k" 1 "K" 1 "M" 2 "G" 3 "T" 4 "P" 5) (trimSuffix "i" $unit) | int) -}}
+{{- $bytes = mulf $bytes (ternary 1024 1000 (hasSuffix "i" $unit)) -}}
+{{- end -}}
+{{- divf $bytes (ternary 1000 1 (eq $unit "m")) | floor | int64 -}}
 {{- end -}}
 
 {{- define "trefoil.backupChecks" -}}
@@ -139,7 +169,8 @@ it is, because changed values may give it another name. */}}
 {{- if .Release.IsUpgrade -}}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
 {{- $labels := .metadata.labels | default dict -}}
-{{- if and (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) (eq (get $labels "app.kubernetes.io/name") "trefoil") -}}
+{{- $isOfChart := or (eq (get $labels "app.kubernetes.io/name") $.Chart.Name) (eq (get $labels "helm.sh/chart") (print $.Chart.Name "-0.1.0")) -}}
+{{- if and (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) $isOfChart -}}
 {{- $found = . -}}
 {{- end -}}
 {{- end -}}

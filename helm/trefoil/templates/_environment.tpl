@@ -20,6 +20,10 @@
   value: {{ include "trefoil.cluster" . | quote }}
 - name: TREFOIL_CLUSTER_SEEDS
   value: {{ include "trefoil.seeds" . | quote }}
+{{- if not .Values.cluster.externalSeeds }}
+- name: TREFOIL_CLUSTER_DISCOVERY
+  value: {{ include "trefoil.name" . }}-discovery.{{ .Release.Namespace }}.svc.{{ .Values.cluster.domain }}:9000
+{{- end }}
 - name: TREFOIL_CLUSTER_REPLICATION
   value: {{ .Values.cluster.replication | quote }}
 {{- with .Values.cluster.maxVersion }}
@@ -37,7 +41,7 @@
 - name: TREFOIL_PEER_KEYS_FILE
   value: /peers/{{ .Values.peerEncryption.secretKey }}
 - name: TREFOIL_SECURITY_TOKENS
-  value: /access/tokens
+  value: /tokens/tokens
 {{ include "trefoil.credentials" . }}
 {{- if .Values.tls.existingSecret }}
 - name: TREFOIL_TLS_CERT

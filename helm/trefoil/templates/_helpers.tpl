@@ -1,5 +1,5 @@
 {{- define "trefoil.name" -}}
-{{- $chart := .Values.nameOverride | default "trefoil" -}}
+{{- $chart := .Values.nameOverride | default .Chart.Name -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride -}}
 {{- else if contains $chart .Release.Name -}}
@@ -10,7 +10,7 @@
 {{- end -}}
 
 {{- define "trefoil.selector" -}}
-app.kubernetes.io/name: trefoil
+app.kubernetes.io/name: {{ .Chart.Name | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
@@ -90,41 +90,68 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- printf "%d:%s" (int .Values.cluster.seeds) (join "," .Values.cluster.externalSeeds) -}}
 {{- end -}}
 
-{{/* What the pods beside the nodes (test, scaling down, backup, restore) have in common. They do not use the nodes' service
-account: it may be new in the upgrade that a job precedes. */}}
-{{- define "trefoil.helper" -}}
-restartPolicy: Never
-automountServiceAccountToken: false
+{{/* Where applications reach the cluster, with a comma between. The first name leads to each pod, so that the Java
+client can send a key to its best one. The second keeps its address when the pods get new ones. */}}
+{{- define "trefoil.clientEndpoints" -}}
+{{- $name := printf "%s://%s" (include "trefoil.scheme" .) (include "trefoil.name" .) -}}
+{{- $domain := printf "%s.svc.%s" .Release.Namespace .Values.cluster.domain -}}
+{{- printf "%s-peers.%s:8080,%s.%s:%d" $name $domain $name $domain (int .Values.service.port) -}}
+{{- end -}}
+
+{{/* Labels and annotations of any pod: dict "root" $ "component" "backup", and perhaps more "annotations". */}}
+{{- define "trefoil.podMetadata" -}}
+{{- $values := .root.Values -}}
+{{- $jobs := ternary (dict) ($values.jobs | default dict) (eq .component "node") -}}
+{{- $own := set (include "trefoil.selector" .root | fromYaml) "app.kubernetes.io/component" .component -}}
+labels: {{- merge $own ($jobs.podLabels | default dict) $values.podLabels $values.commonLabels | toYaml | nindent 2 }}
+{{- with merge (dict) (.annotations | default dict) ($jobs.podAnnotations | default dict) $values.podAnnotations }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end -}}
+
+{{/* The part of the spec that all pods have in common. */}}
+{{- define "trefoil.podSpec" -}}
 enableServiceLinks: false
+securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
   - name: {{ . | quote }}
   {{- end }}
 {{- end }}
-securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ . | quote }}
+{{- end }}
 {{- with .Values.nodeSelector }}
 nodeSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- with .Values.tolerations }}
 tolerations: {{- toYaml . | nindent 2 }}
 {{- end }}
+{{- end -}}
+
+{{/* The same for the pods of jobs and tests. They take no pod affinity: it keeps nodes apart, and could leave no machine
+for them. They do not use the nodes' service account, because it may be new in the upgrade that a job precedes. */}}
+{{- define "trefoil.jobSpec" -}}
+restartPolicy: Never
+{{ include "trefoil.podSpec" . }}
+{{- with .Values.affinity.nodeAffinity }}
+affinity:
+  nodeAffinity: {{- toYaml . | nindent 4 }}
+{{- end }}
+{{- end -}}
+
+{{/* The same for those that use the cluster. Their own volumes follow. */}}
+{{- define "trefoil.clientSpec" -}}
+{{ include "trefoil.jobSpec" . }}
+automountServiceAccountToken: false
 volumes:
   - name: tmp
     emptyDir: {}
   {{- include "trefoil.accessVolume" . | nindent 2 }}
 {{- end -}}
 
-{{/* A secret of this release before an upgrade, as JSON; empty without one: dict "root" $ "name" "peers". */}}
-{{- define "trefoil.secret" -}}
-{{- if .root.Release.IsUpgrade -}}
-{{- lookup "v1" "Secret" .root.Release.Namespace (printf "%s-%s" (include "trefoil.name" .root) .name) | toJson -}}
-{{- else -}}
-{}
-{{- end -}}
-{{- end -}}
-
-{{/* Where nodes find the tokens of clients, and the command line the token of an operator and what to trust. */}}
+{{/* Where the command line finds the token of an operator, and what to trust. */}}
 {{- define "trefoil.accessVolume" -}}
 - name: access
   secret: {secretName: {{ .Values.access.existingSecret | default (printf "%s-access" (include "trefoil.name" .)) | quote }}}
@@ -150,17 +177,21 @@ volumes:
 {{- end }}
 {{- end -}}
 
-{{/* A container that runs one command: dict "root" $ "name" "put" "command" (list ...), and perhaps "memory" "512Mi".
-Its own volumes follow. */}}
-{{- define "trefoil.command" -}}
+{{/* A container of a job or test: dict "root" $ "name" "put" "command" (list ...). */}}
+{{- define "trefoil.container" -}}
+{{- $values := .root.Values -}}
 name: {{ .name }}
 image: {{ include "trefoil.image" .root }}
-imagePullPolicy: {{ .root.Values.image.pullPolicy }}
+imagePullPolicy: {{ $values.image.pullPolicy }}
 command: {{- toJson .command | nindent 2 }}
-securityContext: {{- toYaml .root.Values.securityContext | nindent 2 }}
-resources:
-  requests: {cpu: 100m, memory: 128Mi}
-  limits: {memory: {{ .memory | default "256Mi" }}}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext: {{- toYaml $values.securityContext | nindent 2 }}
+resources: {{- merge (dig "resources" dict ($values.jobs | default dict) | deepCopy) (omit $values.resources "claims") | toYaml | nindent 2 }}
+{{- end -}}
+
+{{/* The same for a command that uses the cluster. Its own volumes follow. */}}
+{{- define "trefoil.command" -}}
+{{ include "trefoil.container" . }}
 env:
   - {name: TREFOIL_ENDPOINT, value: {{ include "trefoil.endpoints" .root | quote }}}
   {{- include "trefoil.credentials" .root | nindent 2 }}
@@ -182,24 +213,22 @@ volumeMounts:
 {{- end -}}
 
 {{/* The pod of a backup or restore: dict "root" $ "name" "backup" "command" (list ...) "target" "s3://...". Any other
-target is on the claim. The commands need 128 MiB of heap, and the JVM takes a quarter of the memory limit for it. */}}
+target is on the claim. */}}
 {{- define "trefoil.backupPod" -}}
 {{- $backup := .root.Values.backup -}}
 {{- $isOnClaim := not (hasPrefix "s3://" (.target | default "")) -}}
-metadata:
-  labels: {{- include "trefoil.selector" .root | nindent 4 }}
-    app.kubernetes.io/component: {{ .name }}
+metadata: {{- include "trefoil.podMetadata" (dict "root" .root "component" .name) | nindent 2 }}
 spec:
   {{- with $backup.serviceAccountName }}
   serviceAccountName: {{ . | quote }}
   {{- end }}
-  {{- include "trefoil.helper" .root | nindent 2 }}
+  {{- include "trefoil.clientSpec" .root | nindent 2 }}
     {{- if $isOnClaim }}
     - name: backups
       persistentVolumeClaim: {claimName: {{ $backup.existingClaim | quote }}}
     {{- end }}
   containers:
-    - {{ include "trefoil.command" (dict "root" .root "name" .name "command" .command "memory" "1Gi") | nindent 6 | trim }}
+    - {{ include "trefoil.command" . | nindent 6 | trim }}
         {{- if $isOnClaim }}
         - {name: backups, mountPath: /backups}
         {{- end }}

@@ -11,6 +11,9 @@ spec:
   schedule: {{ .Values.backup.schedule | quote }}
   concurrencyPolicy: Forbid
   jobTemplate:
+    metadata:
+      labels: {{- include "trefoil.labels" . | nindent 8 }}
+        app.kubernetes.io/component: backup
     spec:
       backoffLimit: 3
       template: {{- include "trefoil.backupPod" (dict "root" $ "name" "backup" "command" $command "target" .Values.backup.to) | nindent 8 }}

@@ -22,6 +22,11 @@ spec:
       ports:
         - {port: 7400, protocol: UDP}
         - {port: 7400, protocol: TCP}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "trefoil.nodeSelector" . | nindent 14 }}
+      ports:
+        - {port: 9000, protocol: TCP}
     # The release's own test and jobs, then the clients.
     - from:
         - podSelector:
@@ -52,6 +57,7 @@ spec:
       ports:
         - {port: 7400, protocol: UDP}
         - {port: 7400, protocol: TCP}
+        - {port: 9000, protocol: TCP}
     - ports:
         - {port: 53, protocol: UDP}
         - {port: 53, protocol: TCP}

@@ -11,15 +11,15 @@ metadata:
   annotations:
     helm.sh/hook: pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
 spec:
-  backoffLimit: 3
+  # The attempts outlast the two minutes in which a new token of the operator reaches the nodes.
+  backoffLimit: 4
   activeDeadlineSeconds: {{ .Values.scaleDown.timeoutSeconds }}
   template:
-    metadata:
-      labels: {{- include "trefoil.selector" . | nindent 8 }}
-        app.kubernetes.io/component: scale-down
+    metadata: {{- include "trefoil.podMetadata" (dict "root" $ "component" "scale-down") | nindent 6 }}
     spec:
-      {{- include "trefoil.helper" . | nindent 6 }}
+      {{- include "trefoil.clientSpec" . | nindent 6 }}
       containers:
         - {{ include "trefoil.command" (dict "root" $ "name" "hand-over" "command" (list "sh" "-c" (.Files.Get "scripts/hand-over.sh") "hand-over" $name (toString .Values.replicas) (toString .Values.scaleDown.timeoutSeconds) (toString .Values.cluster.replication))) | nindent 10 | trim }}
 {{- end }}

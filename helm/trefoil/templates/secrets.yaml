@@ -1,36 +1,91 @@
-{{- /* Secrets of the release's own. They are hooks, so that they are there before the job that runs before an upgrade,
-and that a rollback does not bring an old key back. An upgrade leaves the key alone, and keeps the token that it finds.
-Only on request, pods that run without a key first learn it and go on without (docs/guides/security.md, "Peer encryption"). */ -}}
+{{- /* A job makes the release's secrets, so that every render is the same. ChartSecretsCommand describes its plan. */ -}}
 {{- $name := include "trefoil.name" . -}}
-{{- if not (or .Values.peerEncryption.existingSecret (include "trefoil.secret" (dict "root" . "name" "peers") | fromJson)) }}
+{{- $labels := include "trefoil.labels" . | fromYaml -}}
+{{- /* Argo CD would take the secrets for its own by their labels, and delete them because they are not rendered. */ -}}
+{{- $kept := dict "argocd.argoproj.io/compare-options" "IgnoreExtraneous" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" -}}
+{{- $plan := dict "metadata" (dict "labels" (omit $labels "helm.sh/chart" "app.kubernetes.io/version") "annotations" $kept) -}}
+{{- $generated := list -}}
+{{- $changing := list -}}
+
+{{- if not .Values.peerEncryption.existingSecret -}}
+{{- /* On request, pods that run without a key first learn it and go on without (docs/guides/security.md, "Peer encryption"). */ -}}
+{{- $prefix := ternary "none," "" (and .Release.IsUpgrade (eq .Values.peerEncryption.fromUnencrypted true)) -}}
+{{- $generated = append $generated (dict "name" (print $name "-peers") "entries" (list .Values.peerEncryption.secretKey) "prefix" $prefix) -}}
+{{- end -}}
+
+{{- if not .Values.access.existingSecret -}}
+{{- $generated = append $generated (dict "name" (print $name "-access") "entries" (list "token") "client" "release operator") -}}
+{{- $endpoints := include "trefoil.clientEndpoints" . -}}
+{{- range $client, $roles := .Values.access.clients -}}
+{{- if $roles -}}
+{{- $secret := dict "name" (print $name "-client-" $client) "client" (print $client " " (join "," $roles)) -}}
+{{- $_ := set $secret "entries" (list "TREFOIL_TOKEN" "QUARKUS_TREFOIL_TOKEN") -}}
+{{- $_ = set $secret "data" (dict "TREFOIL_ENDPOINT" $endpoints "QUARKUS_TREFOIL_ENDPOINTS" $endpoints) -}}
+{{- $generated = append $generated $secret -}}
+{{- $changing = append $changing $secret.name -}}
+{{- end -}}
+{{- end -}}
+{{- $lines := .Values.access.tokens | default list -}}
+{{- with .Values.access.withoutToken }}{{ $lines = append $lines (printf "anyone %s -" (join "," .)) }}{{ end -}}
+{{- $_ := set $plan "tokenFile" (dict "name" (print $name "-tokens") "lines" $lines) -}}
+{{- $changing = append $changing $plan.tokenFile.name -}}
+{{- end -}}
+
+{{- if $generated }}
+{{- $_ := set $plan "generated" $generated }}
+{{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade,pre-rollback" "helm.sh/hook-weight" "-10" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+{{- $metadata := dict "name" (print $name "-secrets") "labels" (merge (dict "app.kubernetes.io/component" "secrets") $labels) "annotations" $hook }}
 apiVersion: v1
-kind: Secret
-metadata:
-  name: {{ $name }}-peers
-  labels: {{- include "trefoil.labels" . | nindent 4 }}
-  annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-weight: "-5"}
-data:
-  {{ .Values.peerEncryption.secretKey | quote }}: {{ printf "%s%s" (ternary "none," "" (and .Release.IsUpgrade (eq .Values.peerEncryption.fromUnencrypted true))) (randBytes 32) | b64enc }}
-{{- end }}
-{{- if not .Values.access.existingSecret }}
-{{- $found := include "trefoil.secret" (dict "root" . "name" "access") | fromJson }}
-{{- $token := randAlphaNum 43 }}
-{{- if $found }}{{ $token = get $found.data "token" | b64dec }}{{ end }}
+kind: ServiceAccount
+metadata: {{- toYaml $metadata | nindent 2 }}
+automountServiceAccountToken: false
 ---
-apiVersion: v1
-kind: Secret
+# Kubernetes cannot limit `create` to some names. The key and the operator's token can be read, but not changed.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {{- toYaml $metadata | nindent 2 }}
+rules:
+  - {apiGroups: [""], resources: [secrets], verbs: [create]}
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get]
+    resourceNames:
+      {{- range $generated }}
+      - {{ .name }}
+      {{- end }}
+  {{- with $changing }}
+  - {apiGroups: [""], resources: [secrets], verbs: [get, update], resourceNames: {{ toJson . }}}
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {{- toYaml $metadata | nindent 2 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $metadata.name }}}
+subjects:
+  - {kind: ServiceAccount, name: {{ $metadata.name }}, namespace: {{ .Release.Namespace | quote }}}
+---
+# Creates the secrets that are missing, and writes the token file from this revision's values. It runs before the job
+# that scales down, which needs the operator's token.
+apiVersion: batch/v1
+kind: Job
 metadata:
-  name: {{ $name }}-access
-  labels: {{- include "trefoil.labels" . | nindent 4 }}
-  annotations: {helm.sh/hook: "pre-install,pre-upgrade", helm.sh/hook-weight: "-5"}
-stringData:
-  token: {{ $token | quote }}
-  tokens: |
-    release operator {{ sha256sum $token }}
-    {{- with .Values.access.withoutToken }}
-    anyone {{ join "," . }} -
-    {{- end }}
-    {{- range .Values.access.tokens }}
-    {{ . }}
-    {{- end }}
+  {{- $later := dict "helm.sh/hook-weight" "-5" "helm.sh/hook-output-log-policy" "hook-failed" }}
+  {{- merge (dict "annotations" $later) $metadata | toYaml | nindent 2 }}
+spec:
+  backoffLimit: 2
+  template:
+    metadata: {{- include "trefoil.podMetadata" (dict "root" $ "component" "secrets") | nindent 6 }}
+    spec:
+      serviceAccountName: {{ $metadata.name }}
+      automountServiceAccountToken: true
+      {{- include "trefoil.jobSpec" . | nindent 6 }}
+      volumes:
+        - name: tmp
+          emptyDir: {}
+      containers:
+        {{- /* Kubernetes expands $(NAME) in a command, and makes $ of $$. */}}
+        {{- $command := list "trefoil" "chart-secrets" (toJson $plan | replace "$" "$$") }}
+        - {{ include "trefoil.container" (dict "root" $ "name" "secrets" "command" $command) | nindent 10 | trim }}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
 {{- end }}

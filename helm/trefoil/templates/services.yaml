@@ -17,6 +17,19 @@ spec:
     - {name: http, port: 8080, targetPort: http, protocol: TCP}
     - {name: health, port: 9000, targetPort: health, protocol: TCP}
 ---
+# Pods that start ask here for each other's addresses, because DNS may still have the old ones.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-discovery
+  labels: {{- include "trefoil.labels" . | nindent 4 }}
+    app.kubernetes.io/component: discovery
+spec:
+  publishNotReadyAddresses: true
+  selector: {{- include "trefoil.nodeSelector" . | nindent 4 }}
+  ports:
+    - {name: health, port: 9000, targetPort: health, protocol: TCP}
+---
 # For clients: ready pods only.
 apiVersion: v1
 kind: Service

@@ -39,31 +39,13 @@ spec:
             storage: {{ .Values.persistence.size }}
   {{- end }}
   template:
-    metadata:
-      labels:
-        {{- include "trefoil.nodeSelector" . | nindent 8 }}
-        {{- with merge (dict) .Values.podLabels .Values.commonLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      {{- with .Values.podAnnotations }}
-      annotations: {{- toYaml . | nindent 8 }}
-      {{- end }}
+    metadata: {{- include "trefoil.podMetadata" (dict "root" $ "component" "node") | nindent 6 }}
     spec:
       serviceAccountName: {{ include "trefoil.serviceAccount" . | quote }}
       automountServiceAccountToken: false
-      enableServiceLinks: false
       # The safe stop, the delay, and half a minute to finish what was begun and close the store.
       terminationGracePeriodSeconds: {{ add (ternary .Values.stop.waitSeconds 0 $spared) .Values.stop.delaySeconds 30 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . | quote }}
-        {{- end }}
-      {{- end }}
-      {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . | quote }}
-      {{- end }}
-      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- include "trefoil.podSpec" . | nindent 6 }}
       {{- if .Values.affinity }}
       affinity: {{- toYaml .Values.affinity | nindent 8 }}
       {{- else if eq .Values.antiAffinity "hard" }}
@@ -101,12 +83,6 @@ spec:
           whenUnsatisfiable: {{ .Values.topologySpread.whenUnsatisfiable }}
           labelSelector:
             matchLabels: {{- include "trefoil.nodeSelector" . | nindent 14 }}
-      {{- end }}
-      {{- with .Values.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- with .Values.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}
@@ -148,6 +124,7 @@ spec:
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
             - {name: peers, mountPath: /peers, readOnly: true}
+            - {name: tokens, mountPath: /tokens, readOnly: true}
             {{- if .Values.tls.existingSecret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
@@ -163,6 +140,8 @@ spec:
           emptyDir: {}
         - name: peers
           secret: {secretName: {{ .Values.peerEncryption.existingSecret | default (printf "%s-peers" $name) | quote }}}
+        - name: tokens
+          secret: {secretName: {{ .Values.access.existingSecret | default (printf "%s-tokens" $name) | quote }}}
         {{- with .Values.tls.existingSecret }}
         - name: tls
           secret: {secretName: {{ . | quote }}, items: [{key: tls.crt, path: tls.crt}, {key: tls.key, path: tls.key}]}

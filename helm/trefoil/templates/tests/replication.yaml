@@ -21,22 +21,21 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ $name }}-test
-  labels: {{- include "trefoil.labels" . | nindent 4 }}
-    app.kubernetes.io/component: test
-  annotations:
-    helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+  {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" "helm.sh/hook-output-log-policy" "hook-failed" }}
+  {{- include "trefoil.podMetadata" (dict "root" $ "component" "test" "annotations" $hook) | nindent 2 }}
 spec:
-  {{- include "trefoil.helper" . | nindent 2 }}
+  {{- include "trefoil.clientSpec" . | nindent 2 }}
     - name: records
       configMap: {name: {{ $name }}-test}
   initContainers:
     {{- $first := include "trefoil.endpoint" (dict "root" $ "ordinal" 0) }}
-    - {{ include "trefoil.command" (dict "root" $ "name" "write" "command" (list "trefoil" "load" "/records/records.tsv" "--repeat-unknown" "-e" $first)) | nindent 6 | trim }}
+    {{- /* Right after an installation, DNS caches may still say that the pods' names do not exist. */}}
+    {{- $retry := printf "--retry-timeout=%d" (int .Values.test.timeoutSeconds) }}
+    - {{ include "trefoil.command" (dict "root" $ "name" "write" "command" (list "trefoil" "load" "/records/records.tsv" "--repeat-unknown" $retry "-e" $first)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- range $i := until (int .Values.replicas) }}
     {{- $endpoint := include "trefoil.endpoint" (dict "root" $ "ordinal" $i) }}
-    - {{ include "trefoil.command" (dict "root" $ "name" (printf "read-%d" $i) "command" (list "trefoil" "load" "/records/records.tsv" "--verify-only" "-e" $endpoint)) | nindent 6 | trim }}
+    - {{ include "trefoil.command" (dict "root" $ "name" (printf "read-%d" $i) "command" (list "trefoil" "load" "/records/records.tsv" "--verify-only" $retry "-e" $endpoint)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- end }}
   containers:

@@ -117,9 +117,14 @@ record Chart(List<HasMetadata> manifests) {
   /// @param values a values file's text; empty for the defaults
   /// @throws IllegalStateException with Helm's message, if the values are refused
   static Chart of(String values) {
+    return parse(text("birch", values));
+  }
+
+  /// Reads what Helm has rendered.
+  static Chart parse(String text) {
     KubernetesSerialization reader = new KubernetesSerialization();
     return new Chart(
-        Arrays.stream(text("birch", values).split("(?m)^---\\R"))
+        Arrays.stream(text.split("(?m)^---\\R"))
             .filter(document -> document.contains("kind:"))
             .map(document -> (HasMetadata) reader.unmarshal(document))
             .toList());

@@ -1,15 +1,22 @@
 package io.trefoil.helm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +34,11 @@ class ChartHooksTest {
     String file = "/records/records.tsv";
     assertEquals(
         List.of(
-            List.of("trefoil", "load", file, "--repeat-unknown", "-e", pod(0)),
-            List.of("trefoil", "load", file, "--verify-only", "-e", pod(0)),
-            List.of("trefoil", "load", file, "--verify-only", "-e", pod(1)),
-            List.of("trefoil", "load", file, "--verify-only", "-e", pod(2))),
+            List.of(
+                "trefoil", "load", file, "--repeat-unknown", "--retry-timeout=60", "-e", pod(0)),
+            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(0)),
+            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(1)),
+            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(2))),
         test.getSpec().getInitContainers().stream().map(Container::getCommand).toList());
     assertEquals(
         List.of("trefoil", "await-stable", "--wait", "60", "-e", pod(0)),
@@ -65,7 +73,72 @@ class ChartHooksTest {
 
   @Test
   void theJobCanBeSwitchedOff() {
-    assertEquals(List.of(), Chart.of("scaleDown: {enabled: false}").all(Job.class));
+    assertFalse(Chart.text("birch", "scaleDown: {enabled: false}").contains("scale-down"));
+  }
+
+  @Test
+  void everyPodCanMeetACompanysPolicies() {
+    Chart chart =
+        Chart.of(
+            """
+            backup: {to: "s3://vault"}
+            restore: {from: "s3://vault"}
+            image: {repository: trefoil, pullSecrets: [pull]}
+            resources: {limits: {cpu: 1}}
+            jobs: {resources: {requests: {cpu: 50m}}, podAnnotations: {mesh: "off"}}
+            commonLabels: {team: shop}
+            podLabels: {tier: data}
+            podAnnotations: {owner: ann, mesh: "on"}
+            priorityClassName: high
+            nodeSelector: {disk: ssd}
+            tolerations: [{key: dedicated, operator: Exists}]
+            affinity:
+              podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: rack}]}
+              nodeAffinity:
+                requiredDuringSchedulingIgnoredDuringExecution:
+                  nodeSelectorTerms: [{matchExpressions: [{key: big, operator: Exists}]}]
+            """);
+    var node = chart.one(StatefulSet.class, "birch-trefoil").getSpec().getTemplate();
+    assertEquals("on", node.getMetadata().getAnnotations().get("mesh"));
+    Pod test = chart.one(Pod.class, "birch-trefoil-test");
+    List<PodTemplateSpec> pods = new ArrayList<>();
+    pods.add(new PodTemplateSpec(test.getMetadata(), test.getSpec()));
+    chart.all(Job.class).forEach(job -> pods.add(job.getSpec().getTemplate()));
+    chart
+        .all(CronJob.class)
+        .forEach(job -> pods.add(job.getSpec().getJobTemplate().getSpec().getTemplate()));
+    assertEquals(5, pods.size());
+    for (PodTemplateSpec pod : pods) {
+      var labels = pod.getMetadata().getLabels();
+      var annotations = pod.getMetadata().getAnnotations();
+      assertEquals(
+          List.of("shop", "data", "ann", "off"),
+          List.of(
+              labels.get("team"),
+              labels.get("tier"),
+              annotations.get("owner"),
+              annotations.get("mesh")));
+      PodSpec spec = pod.getSpec();
+      assertEquals(placementOf(node.getSpec()), placementOf(spec));
+      assertNull(spec.getAffinity().getPodAntiAffinity());
+      assertRestricted(spec);
+      for (Container container :
+          Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+              .toList()) {
+        assertEquals("1", container.getResources().getLimits().get("cpu").toString());
+        assertEquals("50m", container.getResources().getRequests().get("cpu").toString());
+        assertEquals("FallbackToLogsOnError", container.getTerminationMessagePolicy());
+      }
+    }
+  }
+
+  private static List<Object> placementOf(PodSpec spec) {
+    return List.of(
+        spec.getPriorityClassName(),
+        spec.getImagePullSecrets(),
+        spec.getNodeSelector(),
+        spec.getTolerations(),
+        spec.getAffinity().getNodeAffinity());
   }
 
   private static void assertRestricted(PodSpec spec) {

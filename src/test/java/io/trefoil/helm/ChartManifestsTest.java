@@ -1,6 +1,5 @@
 package io.trefoil.helm;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,7 +16,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -26,12 +24,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
-import io.trefoil.runtime.access.Need;
-import io.trefoil.runtime.access.Role;
-import io.trefoil.runtime.access.TokenTable;
-import io.trefoil.wire.packet.ClusterKeys;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,11 +83,14 @@ class ChartManifestsTest {
                 entry("TREFOIL_NODE_DATA_DIR", "/data"),
                 entry("TREFOIL_CLUSTER_NAME", "wood.birch-trefoil"),
                 entry("TREFOIL_CLUSTER_SEEDS", SEEDS),
+                entry(
+                    "TREFOIL_CLUSTER_DISCOVERY",
+                    "birch-trefoil-discovery.wood.svc.cluster.local:9000"),
                 entry("TREFOIL_CLUSTER_REPLICATION", "3"),
                 entry("TREFOIL_HEALTH_PORT", "9000"),
                 entry("TREFOIL_SHUTDOWN_DELAY", "5s"),
                 entry("TREFOIL_PEER_KEYS_FILE", "/peers/keys"),
-                entry("TREFOIL_SECURITY_TOKENS", "/access/tokens"),
+                entry("TREFOIL_SECURITY_TOKENS", "/tokens/tokens"),
                 entry("TREFOIL_TOKEN_FILE", "/access/token"))),
         told);
   }
@@ -104,32 +101,29 @@ class ChartManifestsTest {
         "12", environment(set("cluster: {maxVersion: 12}")).get("TREFOIL_CLUSTER_MAX_VERSION"));
   }
 
-  /// A key and an operator's token are made at the installation, unless secrets are named.
   @Test
-  void keysAndTokensAreInSecretsAndNowhereElse() {
-    Chart own = Chart.of("access: {withoutToken: [reader, 'writer:public/']}");
-    Secret peers = own.one(Secret.class, "birch-trefoil-peers");
-    String key = new String(Base64.getDecoder().decode(peers.getData().get("keys")), US_ASCII);
-    assertFalse(ClusterKeys.parseFile(List.of(key)).isNone());
-    Secret access = own.one(Secret.class, "birch-trefoil-access");
-    String token = access.getStringData().get("token");
-    TokenTable tokens = TokenTable.parse(access.getStringData().get("tokens").lines().toList());
-    assertTrue(tokens.find(token).orElseThrow().allow(Need.of(Role.OPERATOR)));
-    var anyone = tokens.withoutToken().orElseThrow();
-    assertTrue(anyone.allow(Need.of(Role.WRITER, "public/a")));
-    assertFalse(anyone.allow(Need.of(Role.WRITER, "a")));
+  void theNodesMountTheGeneratedSecretsUnlessOthersAreNamed() {
+    Chart own = Chart.of("");
     assertEquals(
-        Map.of("peers", "birch-trefoil-peers", "access", "birch-trefoil-access"),
+        Map.of(
+            "peers",
+            "birch-trefoil-peers",
+            "access",
+            "birch-trefoil-access",
+            "tokens",
+            "birch-trefoil-tokens"),
         secrets(own.one(StatefulSet.class, "birch-trefoil")));
 
     Chart given = Chart.of(Chart.EVERYTHING);
-    assertEquals(List.of(), given.all(Secret.class));
+    assertEquals(List.of(), given.all(RoleBinding.class));
     StatefulSet set = given.one(StatefulSet.class, "birch-trefoil");
     assertEquals(
         Map.of(
             "peers",
             "wood-peers",
             "access",
+            "wood-access",
+            "tokens",
             "wood-access",
             "tls",
             "wood-tls",
@@ -210,6 +204,20 @@ class ChartManifestsTest {
     assertEquals(
         List.of("http 8080/TCP", "health 9000/TCP", "peer-udp 7400/UDP", "peer-tcp 7400/TCP"),
         container(set("")).getPorts().stream().map(ChartManifestsTest::described).toList());
+  }
+
+  @Test
+  void unreadyPodsCanAskEachOtherAtOneAddressWhateverMayMonitorThem() {
+    Chart chart = Chart.of("networkPolicy: {monitoring: [], restrictEgress: true}");
+    var discovery = chart.one(Service.class, "birch-trefoil-discovery").getSpec();
+    assertNull(discovery.getClusterIP());
+    assertTrue(discovery.getPublishNotReadyAddresses());
+    var policy = chart.one(NetworkPolicy.class, "birch-trefoil").getSpec();
+    var asking = policy.getIngress().get(1);
+    assertEquals(
+        discovery.getSelector(), asking.getFrom().getFirst().getPodSelector().getMatchLabels());
+    assertEquals(9000, asking.getPorts().getFirst().getPort().getIntVal());
+    assertTrue(policy.getEgress().getFirst().getPorts().containsAll(asking.getPorts()));
   }
 
   @Test

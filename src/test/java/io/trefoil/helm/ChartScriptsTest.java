@@ -106,6 +106,17 @@ class ChartScriptsTest {
     assertExit(3, script("hand-over", "oak", "3", "90"));
   }
 
+  @Test
+  void aRefusedTokenFailsTheHandOverAlthoughNoPodIsRemoved() throws Exception {
+    try (FakeStore store = new FakeStore()) {
+      store.next(FakeStore.Reply.problem(401, "unauthenticated", "none", "The token is unknown."));
+      standIn(
+          "trefoil", "exit " + new TestConsole().run("cluster", "--json", "-e", store.endpoint()));
+    }
+    standIn("getent", "[ $2 != oak-3.oak-peers ]");
+    assertExit(2, script("hand-over", "oak", "3", "90"));
+  }
+
   /// Such as one that has just started on an empty volume.
   @Test
   void aNodeThatDoesNotKnowTheMembersIsNoAnswer() throws Exception {

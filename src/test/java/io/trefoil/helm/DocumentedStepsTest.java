@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -74,6 +75,7 @@ class DocumentedStepsTest {
     return switch (manifest) {
       case Pod pod -> pod.getSpec();
       case Job job -> job.getSpec().getTemplate().getSpec();
+      case Deployment deployment -> deployment.getSpec().getTemplate().getSpec();
       default -> throw new AssertionError(manifest.getKind());
     };
   }

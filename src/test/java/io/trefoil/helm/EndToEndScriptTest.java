@@ -40,7 +40,9 @@ class EndToEndScriptTest {
         "--image a:1 --records 0         | --records is '0'",
         "--image a:1 --records many      | --records is 'many'",
         "--image a:1 --timeout soon      | --timeout is 'soon'",
-        "--image a:1 --only-drill        | needs both --s3-image and --java-image",
+        "--image a:1 --only drill        | needs both --s3-image and --java-image",
+        "--image a:1 --only company      | needs --java-image",
+        "--image a:1 --only all          | --only is 'all'",
         "--image a:1 --s3-image b:1 --java-image c:1 --jars nowhere | 'nowhere' has no build",
         "--image a:1 --values nowhere    | cannot be read"
       })

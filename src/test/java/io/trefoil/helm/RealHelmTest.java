@@ -1,9 +1,12 @@
 package io.trefoil.helm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.trefoil.helm.HelmProgram.Said;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -72,10 +75,47 @@ class RealHelmTest {
     assertTrue(rendered.text().contains("\"uid\": \"trefoil\""), rendered.text());
   }
 
-  /// All but the secrets, which are random.
+  @Test
+  void twoRendersAreEqual() throws Exception {
+    String values = "access: {clients: {shop: [writer], till: [reader]}}";
+    Said first = helm.template(values);
+    assertEquals(0, first.exit(), first.text());
+    assertEquals(first, helm.template(values));
+  }
+
+  @Test
+  void theChartHasAPage() throws Exception {
+    assertTrue(helm.run("show", "readme", Chart.FOLDER.toString()).text().contains("helm install"));
+  }
+
+  @Test
+  void anotherChartCanDependOnTwoClusters() throws Exception {
+    Path parent = Files.createDirectories(folder.resolve("parent"));
+    Files.writeString(
+        parent.resolve("Chart.yaml"),
+        """
+        {apiVersion: v2, name: parent, version: 1.0.0, dependencies: [
+          {name: trefoil, version: "*", condition: trefoil.enabled},
+          {name: trefoil, version: "*", alias: cache}]}
+        """);
+    Files.writeString(
+        parent.resolve("values.yaml"),
+        "{global: {a: b}, trefoil: {enabled: true, image: {repository: t}}, cache: {image: {repository: t}}}");
+    helm.run("package", Chart.FOLDER.toString(), "-d", parent.resolve("charts").toString());
+
+    Said said = helm.run("template", "shop", parent.toString());
+
+    assertEquals(0, said.exit(), said.text());
+    var sets = Chart.parse(said.text()).all(StatefulSet.class);
+    assertEquals(
+        List.of("shop-cache", "shop-trefoil"),
+        sets.stream().map(set -> set.getMetadata().getName()).sorted().toList());
+    assertNotEquals(
+        sets.getFirst().getSpec().getSelector(), sets.getLast().getSpec().getSelector());
+  }
+
   private static List<String> documents(String text) {
     return Arrays.stream(text.split("(?m)^---\\R"))
-        .filter(document -> !document.contains("kind: Secret"))
         .map(document -> document.replaceAll("(?m)^# Source.*\\R", "").strip())
         .filter(document -> !document.isEmpty())
         .sorted()

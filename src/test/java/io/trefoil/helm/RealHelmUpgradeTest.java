@@ -1,13 +1,11 @@
 package io.trefoil.helm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.trefoil.helm.HelmProgram.Said;
-import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +38,8 @@ class RealHelmUpgradeTest {
        {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"birch-trefoil",
         "namespace":"wood","labels":{"app.kubernetes.io/name":"trefoil",
          "app.kubernetes.io/instance":"birch"},"annotations":{"trefoil.io/founders":"3:",
-         "trefoil.io/cluster":"wood.birch-trefoil"}},"spec":{"replicas":5}},
+         "trefoil.io/cluster":"wood.birch-trefoil"}},"spec":{"replicas":5,
+        "volumeClaimTemplates":[{"spec":{"resources":{"requests":{"storage":"10Gi"}}}}]}},
        {"apiVersion":"apps/v1","kind":"StatefulSet","metadata":{"name":"elm","namespace":"wood",
         "labels":{"app.kubernetes.io/name":"trefoil","app.kubernetes.io/instance":"elm"},
         "annotations":{"trefoil.io/cluster":"elm"}},"spec":{"replicas":1}}]}
@@ -113,31 +111,27 @@ class RealHelmUpgradeTest {
     assertTrue(said.text().contains("set fullnameOverride=birch-trefoil"), said.text());
   }
 
-  @Test
-  void anUpgradeThatKeepsTheseIsTaken() throws Exception {
-    Said said = helm.template("replicas: 3", UPGRADE);
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas: 3", "persistence: {size: 10240Mi}"})
+  void anUpgradeThatKeepsTheseIsTaken(String values) throws Exception {
+    Said said = helm.template(values, UPGRADE);
     assertEquals(0, said.exit(), said.text());
   }
 
-  @Test
-  void anUpgradeKeepsTheKeyAndTheToken() throws Exception {
-    String secret = "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"data\":{\"%s\":\"b2xk\"}}";
-    answers.put("/api/v1/namespaces/wood/secrets/birch-trefoil-peers", secret.formatted("keys"));
-    answers.put("/api/v1/namespaces/wood/secrets/birch-trefoil-access", secret.formatted("token"));
-    Said said = helm.template("replicas: 3", UPGRADE);
-    assertEquals(0, said.exit(), said.text());
-    assertFalse(said.text().contains("  keys: "), said.text());
-    assertTrue(said.text().contains("  token: \"old\""), said.text());
-    assertTrue(said.text().contains("release operator " + TokenTable.hash("old")), said.text());
+  @ParameterizedTest
+  @ValueSource(strings = {"size: 30Gi", "size: 10G", "storageClassName: fast"})
+  void anUpgradeThatChangesTheVolumesPointsToTheManual(String value) throws Exception {
+    Said said = helm.template("persistence: {" + value + "}", UPGRADE);
+    assertEquals(1, said.exit(), said.text());
+    assertTrue(said.text().contains("\"A larger volume\""), said.text());
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aNewKeyLetsUnencryptedPacketsPassOnlyOnRequest(boolean isAsked) throws Exception {
     Said said = helm.template("peerEncryption: {fromUnencrypted: " + isAsked + "}", UPGRADE);
-    String keys = said.text().replaceFirst("(?s).*\n  \"keys\": (\\S+).*", "$1");
-    String list = new String(Base64.getDecoder().decode(keys), StandardCharsets.UTF_8);
-    assertEquals(isAsked, list.startsWith("none,"), list);
+    assertEquals(0, said.exit(), said.text());
+    assertEquals(isAsked, said.text().contains("\"none,"));
   }
 
   private void answer(HttpExchange exchange) throws IOException {

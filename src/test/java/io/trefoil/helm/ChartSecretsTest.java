@@ -1,0 +1,231 @@
+package io.trefoil.helm;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.trefoil.cli.TestConsole;
+import io.trefoil.runtime.access.ClientRights;
+import io.trefoil.runtime.access.TokenTable;
+import io.trefoil.wire.packet.ClusterKeys;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the rendered job for secrets against a stand-in for the API server, which allows only what
+/// the rendered role allows.
+@Tag("external")
+class ChartSecretsTest {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String PATH = "/api/v1/namespaces/wood/secrets";
+  private static final String SHOP = "access: {clients: {shop: ['writer:$(a)/', reader]}}";
+
+  @TempDir private Path account;
+  private final TestConsole captured = new TestConsole();
+  private final Map<String, ObjectNode> secrets = new ConcurrentHashMap<>();
+  private final List<String> writes = new CopyOnWriteArrayList<>();
+  private volatile List<PolicyRule> rules;
+  private volatile boolean isRoleBound = true;
+  private HttpServer server;
+
+  @BeforeEach
+  void start() throws IOException {
+    Files.writeString(account.resolve("namespace"), "wood");
+    Files.writeString(account.resolve("token"), "of-the-job");
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(PATH, this::answer);
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void theDefaultIsClosedAndASecondRunChangesNothing() {
+    apply("");
+    assertFalse(ClusterKeys.parseFile(List.of(entry("peers", "keys"))).isNone());
+    assertEquals(Optional.of("operator"), rolesOf(entry("access", "token")));
+    assertEquals(Optional.empty(), tokens().withoutToken());
+
+    writes.clear();
+    apply("");
+    assertEquals(List.of(), writes);
+  }
+
+  @Test
+  void theSecretsOfAnEarlierChartAreLeftAsTheyAre() {
+    give("peers", "keys", "old key");
+    give("access", "token", "old");
+    apply("");
+    assertEquals(List.of("create birch-trefoil-tokens"), writes);
+    assertEquals(Optional.of("operator"), rolesOf("old"));
+  }
+
+  @Test
+  void accessIsWhatTheRevisionSaysAndAClientKeepsItsToken() {
+    apply(SHOP);
+    String token = entry("client-shop", "TREFOIL_TOKEN");
+    assertEquals(token, entry("client-shop", "QUARKUS_TREFOIL_TOKEN"));
+    assertEquals(Optional.of("writer:$(a)/,reader"), rolesOf(token));
+
+    apply(
+        "access: {withoutToken: [writer], tokens: ['till reader %s']}"
+            .formatted(TokenTable.hash("t")));
+    assertEquals(
+        List.of(Optional.empty(), Optional.of("reader")), List.of(rolesOf(token), rolesOf("t")));
+    assertTrue(tokens().withoutToken().isPresent());
+
+    apply(SHOP);
+    assertTrue(rolesOf(token).isPresent());
+    assertEquals(Optional.empty(), rolesOf("t"));
+    assertEquals(Optional.empty(), tokens().withoutToken());
+  }
+
+  @Test
+  void aDeletedSecretGetsANewToken() {
+    apply(SHOP);
+    String old = entry("client-shop", "TREFOIL_TOKEN");
+    secrets.remove("birch-trefoil-client-shop");
+    apply(SHOP);
+    assertNotEquals(old, entry("client-shop", "TREFOIL_TOKEN"));
+    assertEquals(Optional.empty(), rolesOf(old));
+  }
+
+  @Test
+  void aSavedTokenIsTakenAndGetsThePresentAddress() {
+    give("client-shop", "TREFOIL_TOKEN", "saved\n");
+    apply(SHOP + "\ntls: {existingSecret: own}\nservice: {port: 443}");
+    assertTrue(rolesOf("saved").isPresent());
+    assertEquals("saved", entry("client-shop", "QUARKUS_TREFOIL_TOKEN"));
+    for (String variable : List.of("TREFOIL_ENDPOINT", "QUARKUS_TREFOIL_ENDPOINTS")) {
+      assertEquals(
+          "https://birch-trefoil-peers.wood.svc.cluster.local:8080,https://birch-trefoil.wood.svc.cluster.local:443",
+          entry("client-shop", variable));
+    }
+  }
+
+  @Test
+  void theJobMayReadAndChangeOnlyItsOwnSecrets() {
+    apply(SHOP);
+    for (String verb : List.of("get", "list", "watch", "update", "patch", "delete")) {
+      assertFalse(isAllowed(verb, "other"), verb);
+    }
+    assertFalse(isAllowed("update", "birch-trefoil-peers"));
+    assertFalse(isAllowed("update", "birch-trefoil-access"));
+  }
+
+  @Test
+  void aJobThatCannotDoItsWorkFailsAndSaysWhy() {
+    isRoleBound = false;
+    assertFails("answered GET of the Secret birch-trefoil-peers with 403: forbidden");
+    isRoleBound = true;
+    give("peers", "other", "key");
+    assertFails("the Secret birch-trefoil-peers exists, but has no entry keys");
+    server.stop(0);
+    assertFails("network policies must let it reach the API server");
+    assertEquals(List.of(), writes);
+  }
+
+  private void assertFails(String reason) {
+    assertNotEquals(0, run(""));
+    assertTrue(captured.err().contains(reason), captured.err());
+  }
+
+  private void apply(String values) {
+    assertEquals(0, run(values), captured::err);
+  }
+
+  private int run(String values) {
+    Chart chart = Chart.of(values);
+    rules = chart.one(Role.class, "birch-trefoil-secrets").getRules();
+    Job job = chart.one(Job.class, "birch-trefoil-secrets");
+    assertEquals(
+        "pre-install,pre-upgrade,pre-rollback", job.getMetadata().getAnnotations().get(Chart.HOOK));
+    var command = job.getSpec().getTemplate().getSpec().getContainers().getFirst().getCommand();
+    String url = "http://127.0.0.1:" + server.getAddress().getPort();
+    return captured.run(
+        command.get(1),
+        command.get(2).replace("$$", "$"),
+        "--server=" + url,
+        "--account=" + account);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String verb =
+          Map.of("GET", "get", "POST", "create", "PUT", "update").get(exchange.getRequestMethod());
+      ObjectNode sent =
+          verb.equals("get") ? null : JSON.readValue(exchange.getRequestBody(), ObjectNode.class);
+      String name =
+          sent == null
+              ? exchange.getRequestURI().getPath().substring(PATH.length() + 1)
+              : sent.at("/metadata/name").asText();
+      boolean mayAct =
+          isAllowed(verb, name)
+              && "Bearer of-the-job".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+      if (mayAct && sent != null) {
+        writes.add(verb + " " + name);
+        sent.withObjectProperty("metadata").put("resourceVersion", "1");
+        secrets.put(name, sent);
+      }
+      exchange.sendResponseHeaders(!mayAct ? 403 : secrets.containsKey(name) ? 200 : 404, 0);
+      exchange
+          .getResponseBody()
+          .write((mayAct ? "" + secrets.get(name) : "forbidden").getBytes(UTF_8));
+    }
+  }
+
+  private boolean isAllowed(String verb, String name) {
+    return isRoleBound
+        && rules.stream()
+            .filter(rule -> rule.getVerbs().contains(verb))
+            .anyMatch(
+                rule ->
+                    rule.getResourceNames().isEmpty() || rule.getResourceNames().contains(name));
+  }
+
+  private void give(String suffix, String key, String value) {
+    ObjectNode secret = JSON.createObjectNode();
+    secret.putObject("metadata").put("name", "birch-trefoil-" + suffix).put("resourceVersion", "1");
+    secret.putObject("data").put(key, value.getBytes(UTF_8));
+    secrets.put("birch-trefoil-" + suffix, secret);
+  }
+
+  private String entry(String suffix, String key) {
+    String text = secrets.get("birch-trefoil-" + suffix).path("data").get(key).asText();
+    return new String(Base64.getDecoder().decode(text), UTF_8);
+  }
+
+  private TokenTable tokens() {
+    return TokenTable.parse(entry("tokens", "tokens").lines().toList());
+  }
+
+  private Optional<String> rolesOf(String token) {
+    return tokens().find(token).map(ClientRights::roles);
+  }
+}
