@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -31,6 +33,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.HashLinkedListMemTableConfig;
 import org.rocksdb.Holder;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
@@ -49,9 +52,16 @@ import org.rocksdb.WriteOptions;
 /// An open RocksDB database, with all native objects that must be closed together with it.
 public final class RocksDatabase implements AutoCloseable {
 
-  /// The block cache has only 2^1 shards. A table's filter and index blocks grow with its keys, and
-  /// a block that is larger than a shard is never cached, but read again for every key.
+  /// The block cache has only 2^1 shards. A block that is larger than a shard is never cached, and
+  /// older tables have their whole index in one block.
   private static final int BLOCK_CACHE_PART_BITS = 1;
+
+  /// The share of the block cache in which indexes and filters are not pushed out by values
+  /// (decision 0106).
+  private static final double INDEX_CACHE_SHARE = 0.8;
+
+  /// Only one in so many keys of a table's index is stored whole, which halves the index.
+  private static final int INDEX_RESTART_INTERVAL = 16;
 
   /// A compaction writes its output before it deletes its input. With these sizes it needs about
   /// 130 MiB for that, whatever the size of the store, so that the reserve of the disk is enough.
@@ -211,7 +221,7 @@ public final class RocksDatabase implements AutoCloseable {
       Path folder, SyncWatermark synced, Opener opener, Duration limit, long memoryBytes)
       throws RocksDBException, IOException {
     checkFiles(folder, synced);
-    Cache cache = new LRUCache(memoryBytes, BLOCK_CACHE_PART_BITS);
+    Cache cache = new LRUCache(memoryBytes, BLOCK_CACHE_PART_BITS, false, INDEX_CACHE_SHARE);
     var buffers = new WriteBufferManager(memoryBytes / 2, cache);
     BloomFilter filter = new BloomFilter(BLOOM_BITS_PER_KEY);
     Options common = new Options();
@@ -225,6 +235,8 @@ public final class RocksDatabase implements AutoCloseable {
             .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
     ColumnFamilyOptions registerFamily =
         new ColumnFamilyOptions(family)
+            .setCompressionType(CompressionType.NO_COMPRESSION)
+            .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION)
             .useFixedLengthPrefixExtractor(Integer.BYTES)
             .setMemTableConfig(
                 new HashLinkedListMemTableConfig()
@@ -401,13 +413,39 @@ public final class RocksDatabase implements AutoCloseable {
     }
   }
 
-  /// Rewrites all tables without their replaced and deleted rows, a few tables at a time.
+  /// Rewrites tables without their replaced and deleted rows. It begins at a row of the registers,
+  /// and ends after about `bytes` of tables. The call that reaches the last register also rewrites
+  /// the other two column families, which are small.
   ///
+  /// @param from no bytes for the first row
+  /// @return where the next call must begin; empty if this one has reached the end
   /// @throws RocksDBException also after [#cancelCompaction]
-  void compact() throws RocksDBException {
-    for (ColumnFamilyHandle family : List.of(registers, node, index)) {
-      db.compactRange(family, null, null, wholly);
+  Optional<byte[]> compact(byte[] from, long bytes) throws RocksDBException {
+    Optional<byte[]> to = rowAfter(from, bytes);
+    db.compactRange(registers, from.length == 0 ? null : from, to.orElse(null), wholly);
+    if (to.isEmpty()) {
+      db.compactRange(node, null, null, wholly);
+      db.compactRange(index, null, null, wholly);
     }
+    return to;
+  }
+
+  /// Where the tables of registers behind a row exceed this size; empty if they do not.
+  private Optional<byte[]> rowAfter(byte[] from, long bytes) {
+    List<LiveFileMetaData> tables =
+        db.getLiveFilesMetaData().stream()
+            .filter(table -> Arrays.equals(table.columnFamilyName(), RocksDB.DEFAULT_COLUMN_FAMILY))
+            .filter(table -> Arrays.compareUnsigned(table.largestKey(), from) > 0)
+            .sorted(Comparator.comparing(LiveFileMetaData::largestKey, Arrays::compareUnsigned))
+            .toList();
+    long sum = 0;
+    for (LiveFileMetaData table : tables) {
+      sum += table.size();
+      if (sum > bytes) {
+        return Optional.of(table.largestKey());
+      }
+    }
+    return Optional.empty();
   }
 
   /// Ends the running call of [#compact] soon, and all later ones at once.
@@ -508,6 +546,10 @@ public final class RocksDatabase implements AutoCloseable {
             new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
+                .setEnableIndexCompression(false)
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true));
   }

@@ -271,6 +271,7 @@ public final class RocksStore implements Store {
 
   @Override
   public Optional<Register> loadFromMemory(int partition, Key key) {
+    reclaimer.countRead();
     return reader.loadFromMemory(partition, key);
   }
 

@@ -2,6 +2,8 @@ package io.trefoil.storage.rocks;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -18,13 +20,22 @@ import org.rocksdb.WriteBatch;
 ///
 /// Under a steady load the store is not quiet and the data does not shrink, so nothing is done.
 /// RocksDB's own compactions keep up with that.
+///
+/// A compaction rewrites one slice of the tables in each period, so that clients keep most of the
+/// node's time however large the store is.
 final class SpaceReclaimer {
 
   /// The time between two calls of [#run].
   static final Duration PERIOD = Duration.ofSeconds(10);
 
-  /// The store is quiet if fewer bytes were written or replaced in a period.
+  /// The store is quiet if fewer bytes were read, written or replaced in a period.
   private static final long QUIET_BYTES = 256L << 10;
+
+  /// A read counts towards [#QUIET_BYTES] like a write of this size: 100 a second are not quiet.
+  private static final long READ_BYTES = 256;
+
+  /// How much is rewritten in a period, which takes a second or two.
+  private static final long SLICE_BYTES = 256L << 20;
 
   private static final long FLUSH_BYTES = 4L << 20;
 
@@ -38,6 +49,15 @@ final class SpaceReclaimer {
   private static final int BUSY_PERIODS = 4;
 
   private final RocksDatabase database;
+  private final long sliceBytes;
+  private final LongAdder readsInPeriod = new LongAdder();
+
+  /// The row at which the compaction goes on; empty if none is under way. Only [#run] uses it.
+  private Optional<byte[]> next = Optional.empty();
+
+  /// The value of [#shrunk] when that compaction began.
+  @GuardedBy("this")
+  private long reclaiming;
 
   /// How far the data is below its largest size since the last compaction, in bytes.
   @GuardedBy("this")
@@ -68,7 +88,12 @@ final class SpaceReclaimer {
   }
 
   SpaceReclaimer(RocksDatabase database) throws RocksDBException {
+    this(database, SLICE_BYTES);
+  }
+
+  SpaceReclaimer(RocksDatabase database, long sliceBytes) throws RocksDBException {
     this.database = database;
+    this.sliceBytes = sliceBytes;
     this.shrunk = NodeStateTable.number(database, NodeStateTable.SHRUNK);
     this.recorded = shrunk;
   }
@@ -84,6 +109,11 @@ final class SpaceReclaimer {
     changedSinceFlush += before + after;
   }
 
+  /// Counts the read of a register.
+  void countRead() {
+    readsInPeriod.increment();
+  }
+
   /// Adds to a batch how far the data has shrunk, so that a restart does not forget it.
   synchronized void record(WriteBatch batch) throws RocksDBException {
     if (Math.abs(shrunk - recorded) >= MIN_BYTES) {
@@ -92,37 +122,36 @@ final class SpaceReclaimer {
     }
   }
 
-  /// Ends a period, and does what is due. A compaction rewrites all tables before this returns.
+  /// Ends a period, and does what is due.
   Action run() throws RocksDBException {
-    RocksDatabase.TableBytes tables = database.tableBytes();
-    Action due;
-    long shrunkBefore;
-    synchronized (this) {
-      due = endPeriod(tables);
-      shrunkBefore = shrunk;
-    }
-    if (due != Action.NONE) {
-      database.flush();
-    }
-    if (due == Action.COMPACT) {
-      database.compact();
-      synchronized (this) {
-        shrunk = Math.max(0, shrunk - shrunkBefore);
+    if (next.isEmpty()) {
+      Action due = endPeriod(database.tableBytes());
+      if (due != Action.NONE) {
+        database.flush();
+      }
+      if (due != Action.COMPACT) {
+        return due;
       }
     }
-    return due;
+    next = database.compact(next.orElse(new byte[0]), sliceBytes);
+    if (next.isEmpty()) {
+      synchronized (this) {
+        shrunk = Math.max(0, shrunk - reclaiming);
+      }
+    }
+    return Action.COMPACT;
   }
 
   /// A value that was replaced by one of its size takes space only as long as the new one is above
   /// the last level.
-  @GuardedBy("this")
-  private Action endPeriod(RocksDatabase.TableBytes tables) {
-    boolean isQuiet = changedInPeriod < QUIET_BYTES;
+  private synchronized Action endPeriod(RocksDatabase.TableBytes tables) {
+    boolean isQuiet = changedInPeriod + READ_BYTES * readsInPeriod.sumThenReset() < QUIET_BYTES;
     changedInPeriod = 0;
     shrunkPeriods = isShare(shrunk, SHRUNK_DIVISOR, tables) ? shrunkPeriods + 1 : 0;
     long stale = Math.min(replaced, tables.aboveLastLevel());
     if (shrunkPeriods >= (isQuiet ? 1 : BUSY_PERIODS)
         || isQuiet && isShare(stale, REPLACED_DIVISOR, tables)) {
+      reclaiming = shrunk;
       shrunkPeriods = 0;
       replaced = 0;
       changedSinceFlush = 0;

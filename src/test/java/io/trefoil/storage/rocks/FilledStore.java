@@ -109,4 +109,9 @@ final class FilledStore implements AutoCloseable {
       store.close();
     }
   }
+
+  /// Rewrites all tables.
+  static void compact(RocksDatabase database) throws RocksDBException {
+    var _ = database.compact(new byte[0], Long.MAX_VALUE);
+  }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.storage.rocks.SpaceReclaimer.Action;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class SpaceReclaimerTest {
   void fill(@TempDir Path folder) throws Exception {
     filled = new FilledStore(folder);
     filled.put(0, KEYS, MIB);
-    filled.withFiles(RocksDatabase::compact);
+    filled.withFiles(FilledStore::compact);
     filled.reopen();
   }
 
@@ -123,6 +124,37 @@ class SpaceReclaimerTest {
           assertEquals(Action.NONE, reclaimer.run());
           assertEquals(Action.COMPACT, reclaimer.run());
           assertEquals(Action.NONE, reclaimer.run());
+        });
+  }
+
+  @Test
+  void aStoreWithReadersIsNotQuiet() throws Exception {
+    filled.put(0, 8, MIB);
+    for (int period = 0; period < 6; period++) {
+      IntStream.range(0, 2_000).forEach(_ -> filled.store.loadFromMemory(0, new Key("absent")));
+      assertEquals(Action.NONE, filled.store.reclaimer().run());
+    }
+
+    assertShrinksBelow(17);
+  }
+
+  @Test
+  void aLargeStoreIsRewrittenOverSeveralPeriods() throws Exception {
+    filled.put(KEYS, 64, MIB);
+    filled.withFiles(FilledStore::compact);
+    filled.reopen();
+    for (int key = 0; key < 64; key += 2) {
+      filled.put(key, key + 1, 1);
+    }
+    filled.withFiles(
+        database -> {
+          var reclaimer = new SpaceReclaimer(database, MIB);
+          int periods = 0;
+          while (reclaimer.run() == Action.COMPACT) {
+            assertTrue(++periods < 20, "the compaction ends");
+          }
+          assertTrue(periods > 1, periods + " periods");
+          assertTrue(database.tableBytes().all() < 33 * MIB);
         });
   }
 

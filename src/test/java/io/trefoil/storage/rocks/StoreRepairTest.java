@@ -105,7 +105,7 @@ class StoreRepairTest {
       throws Exception {
     try (DataDirectory directory = DataDirectory.open(filled.path);
         RocksDatabase database = RocksDatabase.open(directory, StoreSettings.TOOL_BYTES)) {
-      database.compact(); // Otherwise the next start would replace the table.
+      FilledStore.compact(database); // Otherwise the next start would replace the table.
     }
     Path table = table(family);
     filled.reopen();
@@ -290,7 +290,7 @@ class StoreRepairTest {
   void anInterruptedRepairContinuesAndNeedsNoRoomForTwoStores() throws Exception {
     filled.reopen();
     filled.put(KEYS, KEYS + 96, 1 << 20);
-    filled.withFiles(RocksDatabase::compact);
+    filled.withFiles(FilledStore::compact);
     int tables = FileDamage.files(filled.path, ".sst").size();
     Files.createFile(filled.path.resolve("damaged"));
     try (DataDirectory directory = DataDirectory.open(filled.path)) {
@@ -356,7 +356,7 @@ class StoreRepairTest {
     assertEquals(PROMISE, after.persistedVotes().council());
     assertEquals(before.replicas(), after.replicas());
     assertKeysAreThereExcept(after.damaged());
-    filled.withFiles(RocksDatabase::compact);
+    filled.withFiles(FilledStore::compact);
     var check = StoreCheck.of(filled.path, WireStoreCodecs.create(), _ -> {});
     assertEquals(after.damaged().size(), check.findings(), check.messages().toString());
     return after.damaged();
