@@ -184,6 +184,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
             registers::get);
     recoveredState.log().ifPresent(watches::restore);
     registers.recordChanges(watches.recorder());
+    registers.preferWatched(watches::watchedKeys);
     this.slowStart =
         new SlowStart(
             rules.contains(Rule.START_SLOWLY) ? settings.slowStart() : Duration.ZERO,

@@ -76,6 +76,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The register protocol of one node (docs/internals/protocols/registers.md). This class connects
@@ -261,6 +263,11 @@ public final class RegisterMachine
   /// Sets the change log. Call this before the first input.
   public void recordChanges(ChangeRecorder log) {
     store.recordChanges(log);
+  }
+
+  /// See [ExpirySweeper#preferWatched].
+  public void preferWatched(Supplier<Predicate<Key>> keys) {
+    expirySweeper.preferWatched(keys);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.LogHead;
@@ -25,6 +26,7 @@ import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import io.trefoil.core.watch.server.ChangeServer;
+import java.util.function.Predicate;
 
 /// The state machine for watches (docs/internals/protocols/watch.md). It plays two roles: a
 /// [ChangeServer] gives this node's changes to the nodes that have watchers, and a [ChangeFollower]
@@ -64,6 +66,11 @@ public final class WatchMachine implements Machine<WatchMessage, WatchAlarm, Log
   /// The log, for the registers to record each change when its write begins.
   public ChangeRecorder recorder() {
     return server.recorder();
+  }
+
+  /// See [ChangeServer#watchedKeys].
+  public Predicate<Key> watchedKeys() {
+    return server.watchedKeys();
   }
 
   /// Shows the oldest recorded change to the followers. The change must be on disk already, because

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 
@@ -36,13 +37,15 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
   }
 
   private final RowCursor rows;
+  private final Predicate<Key> wanted;
   private final Source source;
   private final Queue<StoredRegister> ready = new ArrayDeque<>();
   private final Queue<Supplier<Optional<StoredRegister>>> parts = new ArrayDeque<>();
   private Optional<KeyScope.WithPrefix> skipping = Optional.empty();
 
-  IndexScan(RowCursor rows, Source source) {
+  IndexScan(RowCursor rows, Predicate<Key> wanted, Source source) {
     this.rows = rows;
+    this.wanted = wanted;
     this.source = source;
   }
 
@@ -76,8 +79,8 @@ final class IndexScan implements Iterator<StoredRegister>, AutoCloseable {
         !isInFolder && places.size() < AT_ONCE && rows.hasRow();
         rows.advance()) {
       int partition = IndexTable.partitionOf(rows.value());
-      if (!source.isLeftOut(partition)) {
-        Key key = IndexTable.keyOf(rows.row());
+      Key key = IndexTable.keyOf(rows.row());
+      if (!source.isLeftOut(partition) && wanted.test(key)) {
         places.add(new Place(partition, key));
         isInFolder = skipping.flatMap(scope -> scope.level().folderOf(key)).isPresent();
       }

@@ -114,9 +114,9 @@ final class IndexTable {
   IndexScan scan(Selection selection, IndexScan.Source source) {
     return switch (selection) {
       case Selection.ByKey(KeyScope.WithPrefix scope, Optional<Key> after, _) ->
-          new IndexScan(keyRows(scope.level(), after), source).skipping(scope);
-      case Selection.ByExpiry(long untilMillis, Optional<Expiry> after, _) ->
-          new IndexScan(expiryRows(untilMillis, after), source);
+          new IndexScan(keyRows(scope.level(), after), _ -> true, source).skipping(scope);
+      case Selection.ByExpiry(long untilMillis, Optional<Expiry> after, _, var wanted) ->
+          new IndexScan(expiryRows(untilMillis, after), wanted, source);
       case Selection.InPartition _, Selection.ByKey(KeyScope.OfPartition _, _, _) ->
           throw new IllegalArgumentException("a partition is read without the index");
     };

@@ -152,7 +152,7 @@ final class RegisterReader implements IndexScan.Source {
               registers -> ScanPage.take(registers, most, maxBytes, scope::summarize));
       case Selection.ByKey(KeyScope scope, _, int most) ->
           scanIndex(selection, rows -> ScanPage.take(rows, most, maxBytes, scope::summarize));
-      case Selection.ByExpiry(_, _, int most) ->
+      case Selection.ByExpiry(_, _, int most, _) ->
           scanIndex(
               selection,
               rows -> ScanPage.take(rows, most, maxBytes, StoredRegister::withoutContent));

@@ -2,6 +2,7 @@ package io.trefoil.core.register;
 
 import static io.trefoil.core.register.RegisterNetwork.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Rule;
@@ -58,6 +59,23 @@ class SweepPaceTest {
     network.run(4_000);
     assertEquals(0, held(0), "there is no pause without clients");
     assertEquals(0, backlog(WorkKind.EXPIRY));
+  }
+
+  @Test
+  void aWatchedKeyOvertakesTheValuesThatExpireBeforeIt() {
+    useSmallestShare();
+    fill(3_000);
+    Key watched = new Key("k" + keys);
+    write(1);
+    IntStream.range(0, 3)
+        .forEach(node -> network.machine(node).preferWatched(() -> watched::equals));
+    for (int step = 0; step < 600; step++) {
+      network.ask(3, new Operation.Get(new Key("other"), Consistency.LINEARIZABLE));
+      hop();
+    }
+
+    assertTrue(hasValue(new Key("k" + (keys - 2))), "the key before it still waits");
+    assertFalse(hasValue(watched));
   }
 
   @Test
@@ -124,6 +142,10 @@ class SweepPaceTest {
     network.packets.clear();
     network.pass(10);
     onTheirWay.forEach(network::deliver);
+  }
+
+  private boolean hasValue(Key key) {
+    return network.site(2).register(key).valueBytes() > 0;
   }
 
   private int held(int node) {

@@ -20,13 +20,9 @@ public record Expiry(long atMillis, Key key) implements Comparable<Expiry> {
   private static final Comparator<Expiry> ORDER =
       Comparator.comparingLong(Expiry::atMillis).thenComparing(Expiry::key);
 
-  /// A place before all keys of a section; empty for the first section.
-  ///
-  /// @param offsetMillis 0 or [#REMAINS]
-  public static Optional<Expiry> before(long offsetMillis) {
-    return offsetMillis == 0
-        ? Optional.empty()
-        : Optional.of(new Expiry(offsetMillis, new Key("-")));
+  /// A place before all keys that are due later than `millis`; empty for 0, where the index begins.
+  public static Optional<Expiry> before(long millis) {
+    return millis == 0 ? Optional.empty() : Optional.of(new Expiry(millis, new Key("-")));
   }
 
   @Override

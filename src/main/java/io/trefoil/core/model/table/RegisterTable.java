@@ -146,9 +146,9 @@ public final class RegisterTable {
               scope::summarize);
       case Selection.ByKey(KeyScope.WithPrefix scope, var after, int most) ->
           ScanPage.take(listed(scope, after, without), most, maxBytes, scope::summarize);
-      case Selection.ByExpiry(long untilMillis, var after, int most) ->
+      case Selection.ByExpiry(long untilMillis, var after, int most, var wanted) ->
           ScanPage.take(
-              stored(expired(untilMillis, after), without),
+              stored(expired(untilMillis, after).filter(at -> wanted.test(at.getKey())), without),
               most,
               maxBytes,
               StoredRegister::withoutContent);

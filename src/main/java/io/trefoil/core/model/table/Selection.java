@@ -81,5 +81,13 @@ public sealed interface Selection {
   /// @param untilMillis records that expire later are left out; milliseconds since 1970
   /// @param after start after this position; empty to start with the first
   /// @param most the maximum number of registers
-  record ByExpiry(long untilMillis, Optional<Expiry> after, int most) implements Selection {}
+  /// @param wanted filters the keys, and may be called on any thread. Other registers are not read
+  record ByExpiry(long untilMillis, Optional<Expiry> after, int most, Predicate<Key> wanted)
+      implements Selection {
+
+    /// Without a filter.
+    public ByExpiry(long untilMillis, Optional<Expiry> after, int most) {
+      this(untilMillis, after, most, _ -> true);
+    }
+  }
 }

@@ -21,6 +21,8 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Ends the values that have expired, and frees their disk space (decision 0086).
 ///
@@ -29,6 +31,9 @@ import java.util.Optional;
 /// told. A client's operation on the key writes that tombstone; for all other keys, the sweep of
 /// the *values* does. The tombstone takes the bytes of the value away at once, however long the
 /// key's receipts and outcomes must stay.
+///
+/// That sweep takes the values in the order of their times, and falls behind when very many expire
+/// together. Only watchers can notice that, so a second sweep lets the *watched* keys overtake.
 ///
 /// The tombstone is normally removed like that of a deleted key. The sweep of the *remains* finds
 /// those that are left over, for example after a restart or because too many were waiting. It also
@@ -45,6 +50,9 @@ public final class ExpirySweeper {
   private static final IndexSweep.Section REMAINS =
       new IndexSweep.Section(1L << 60, Expiry.REMAINS, Duration.ofSeconds(5));
 
+  private static final IndexSweep.Section WATCHED =
+      new IndexSweep.Section(REMAINS.requestId() - 1, 0, VALUES.pause());
+
   /// How much longer each voter waits than the one before it, so that normally only one works on a
   /// key. The wait must be over when a pass begins. Otherwise, when very many values expire
   /// together, all voters would soon compete for the same keys.
@@ -56,7 +64,9 @@ public final class ExpirySweeper {
   private final ReplicaTable replicaTable;
   private final IdempotencyTable idempotencyTable;
   private final IndexSweep values;
+  private final IndexSweep watched;
   private final IndexSweep remains;
+  private Supplier<Predicate<Key>> watchedKeys = () -> _ -> false;
 
   public ExpirySweeper(
       NodeId self,
@@ -72,15 +82,23 @@ public final class ExpirySweeper {
     this.replicaTable = replicaTable;
     this.idempotencyTable = idempotencyTable;
     this.values = new IndexSweep(VALUES, clock, pacer, this::expire);
+    this.watched = new IndexSweep(WATCHED, clock, pacer, this::expire);
     this.remains = new IndexSweep(REMAINS, clock, pacer, this::remove);
+  }
+
+  /// Sets what tells the keys that are watched now. Its filters must be safe for any thread.
+  public void preferWatched(Supplier<Predicate<Key>> keys) {
+    watchedKeys = keys;
   }
 
   /// Whether a request id is that of one of the sweeper's scans.
   public static boolean isOwn(long requestId) {
-    return requestId == VALUES.requestId() || requestId == REMAINS.requestId();
+    return requestId == VALUES.requestId()
+        || requestId == WATCHED.requestId()
+        || requestId == REMAINS.requestId();
   }
 
-  /// How many seconds the slower of the two sweeps is behind the keys that are due now.
+  /// How many seconds the slowest sweep is behind the keys that are due now.
   public long backlog(Now now) {
     return Math.max(values.backlog(now), remains.backlog(now));
   }
@@ -98,6 +116,7 @@ public final class ExpirySweeper {
   /// Lets each sweep read its next page, if it is ready for one.
   public void due(RegisterTurn turn) {
     values.due(turn);
+    watched.overtake(values, watchedKeys, turn);
     remains.due(turn);
   }
 
@@ -119,7 +138,9 @@ public final class ExpirySweeper {
   }
 
   private IndexSweep sweepOf(long requestId) {
-    return requestId == VALUES.requestId() ? values : remains;
+    return requestId == VALUES.requestId()
+        ? values
+        : requestId == WATCHED.requestId() ? watched : remains;
   }
 
   /// Has an expired value replaced with a tombstone. That needs only a quorum, so it also happens

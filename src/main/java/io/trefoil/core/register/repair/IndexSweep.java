@@ -2,6 +2,7 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Expiry;
 import io.trefoil.core.model.table.Indexed;
@@ -14,6 +15,8 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Reads what is due in one [section][Expiry] of the index, again and again.
 ///
@@ -125,6 +128,24 @@ final class IndexSweep {
     reading = steps.begin(turn);
     Optional<Expiry> from = after.or(() -> Expiry.before(section.offsetMillis()));
     var page = new Selection.ByExpiry(untilMillis, from, (int) Math.max(keysOwed, PAGE));
+    turn.scan(section.requestId(), page, PAGE_BYTES);
+  }
+
+  /// Lets some keys overtake another sweep of the same section while that one is behind. After each
+  /// pause, it reads one page of those that have become due since. What does not fit into the page
+  /// is left to the other sweep, so this is never much work.
+  ///
+  /// @param urgent gives the filter for the keys that may overtake
+  void overtake(IndexSweep slow, Supplier<Predicate<Key>> urgent, RegisterTurn turn) {
+    if (slow.backlog(turn.now()) == 0 || turn.nanos() < restNanos || steps.isUnderWay()) {
+      return;
+    }
+    Optional<Expiry> from =
+        slow.after.filter(at -> at.atMillis() > begunMillis).or(() -> Expiry.before(begunMillis));
+    begunMillis = dueMillis(turn.now());
+    restNanos = turn.nanos() + section.pause().toNanos();
+    reading = steps.begin(turn);
+    var page = new Selection.ByExpiry(begunMillis, from, PAGE, urgent.get());
     turn.scan(section.requestId(), page, PAGE_BYTES);
   }
 

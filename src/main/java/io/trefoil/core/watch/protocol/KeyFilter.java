@@ -76,6 +76,12 @@ public final class KeyFilter {
     return this;
   }
 
+  /// Adds the entries of a filter of the same size.
+  public void addAll(KeyFilter other) {
+    lengths.or(other.lengths);
+    bits.or(other.bits);
+  }
+
   private void set(int entry) {
     bits.set(firstBit(entry));
     bits.set(secondBit(entry));

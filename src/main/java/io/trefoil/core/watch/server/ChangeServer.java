@@ -1,10 +1,12 @@
 package io.trefoil.core.watch.server;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.register.protocol.ChangeRecorder;
+import io.trefoil.core.watch.protocol.KeyFilter;
 import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm.AnswerDue;
 import io.trefoil.core.watch.protocol.WatchMemory;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// Sends this node's changes to the nodes that follow its log, and to each only those that pass its
 /// filter. A [Follow] is a long poll. Under load the server holds it back for a moment, so that one
@@ -106,6 +109,13 @@ public final class ChangeServer {
   /// Numbers the changes when their writes begin. Each must later be passed to [#changed].
   public ChangeRecorder recorder() {
     return keeper;
+  }
+
+  /// Passes the keys that any follower wants now, and a few others. Any thread may use the result.
+  public Predicate<Key> watchedKeys() {
+    var union = new KeyFilter();
+    followers.values().forEach(follower -> follower.filter.addTo(union));
+    return union::passes;
   }
 
   /// Continues the log of the previous run. Call this before [#started].

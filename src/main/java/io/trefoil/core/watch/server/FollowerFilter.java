@@ -35,6 +35,11 @@ final class FollowerFilter {
     return generation == 0 || filter.passes(key);
   }
 
+  /// Adds the entries that the copy has, even if it lacks others.
+  void addTo(KeyFilter union) {
+    union.addAll(filter);
+  }
+
   long generation() {
     return generation;
   }
