@@ -87,6 +87,10 @@ public class NodeFacade {
   /// How many keys of a listing are read together.
   private static final int READ_TOGETHER = 16;
 
+  /// After this part of its timeout, a page of keys begins no further reads. The rest of the time
+  /// is for the last of them, which are slow while very many values expire.
+  private static final int READING_DIVISOR = 8;
+
   /// How long to wait before asking again.
   private static final long RETRY_MILLIS = 500;
 
@@ -255,7 +259,7 @@ public class NodeFacade {
             });
   }
 
-  /// One page of keys, each as a read shows it.
+  /// One page of keys, each as a read shows it. It ends early if many keys must be read.
   ///
   /// @param after the page starts after this key; empty to start with the first
   /// @param most how many keys the page may have
@@ -263,12 +267,13 @@ public class NodeFacade {
   public Uni<KeysView> keys(
       KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
     long endNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI;
+    long cutNanos = System.nanoTime() + timeoutMillis * NANOS_PER_MILLI / READING_DIVISOR;
     NodeCall call =
         new NodeCall.ListKeys(new ListRequest(scope, after, most, timeoutMillis, isPartial));
     return call(call, timeoutMillis + GRACE_MILLIS, KeysView.class)
         .onFailure(ReplyException.class)
         .recoverWithItem(failure -> KeysView.failed(0, whyUnanswered(failure)))
-        .flatMap(view -> readDisputed(view, endNanos));
+        .flatMap(view -> readDisputed(view, cutNanos, endNanos));
   }
 
   /// Takes, reads or frees a snapshot. Never fails: every problem is an outcome.
@@ -334,8 +339,11 @@ public class NodeFacade {
 
   /// Reads the keys about which their voters do not agree, a few at a time, because their values
   /// may be large.
-  private Uni<KeysView> readDisputed(KeysView view, long endNanos) {
-    List<Key> keys = view.disputed().stream().limit(READ_TOGETHER).toList();
+  ///
+  /// @param cutNanos from then on, the page ends behind the keys that were just read
+  private Uni<KeysView> readDisputed(KeysView view, long cutNanos, long endNanos) {
+    List<Key> disputed = view.disputed();
+    List<Key> keys = disputed.stream().limit(READ_TOGETHER).toList();
     if (keys.isEmpty()) {
       return Uni.createFrom().item(view);
     }
@@ -351,9 +359,10 @@ public class NodeFacade {
               for (int i = 0; i < keys.size(); i++) {
                 byKey.put(keys.get(i), outcomes.get(i));
               }
-              return view.after(byKey);
+              boolean isCut = disputed.size() > keys.size() && System.nanoTime() - cutNanos > 0;
+              return (isCut ? view.endingAt(keys.getLast()) : view).after(byKey);
             })
-        .flatMap(read -> readDisputed(read, endNanos));
+        .flatMap(read -> readDisputed(read, cutNanos, endNanos));
   }
 
   /// What a change of members would move; empty if no map is known, or if no active member has the

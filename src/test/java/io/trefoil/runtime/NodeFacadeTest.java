@@ -56,6 +56,22 @@ class NodeFacadeTest {
     assertTrue(timeouts.get(2) <= TIMEOUT_MILLIS - 2 * READ_MILLIS, timeouts.toString());
   }
 
+  /// All reads together would take 12 s, as when very many values have expired.
+  @Test
+  void aPageEndsEarlyIfManyKeysMustBeRead() {
+    vertx.eventBus().<NodeCall>localConsumer(NODE, this::answer);
+
+    KeysView page =
+        facade
+            .keys(new KeyScope.WithPrefix(""), Optional.empty(), 10_000, 4_000, false)
+            .await()
+            .atMost(WaitLimit.MAX_WAIT);
+
+    assertEquals(Optional.empty(), page.failure());
+    assertEquals(List.of(), page.keys());
+    assertEquals(Optional.of(new Key("key " + (16 * timeouts.size() - 1))), page.next());
+  }
+
   @Test
   void anOperationWithoutANodeIsNotDone() {
     assertEquals(new Outcome.NotDone(Outcome.Reason.NotReady.NOT_RUNNING), execute());

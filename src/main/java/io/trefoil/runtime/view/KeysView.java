@@ -39,6 +39,13 @@ public record KeysView(
     return keys.stream().filter(each -> each.version().isEmpty()).map(ListedKey::key).toList();
   }
 
+  /// The page up to and including one of its keys.
+  public KeysView endingAt(Key last) {
+    int count = keys.stream().map(ListedKey::key).toList().indexOf(last) + 1;
+    return new KeysView(
+        partitions, failure, keys.subList(0, count), Optional.of(last), unavailable);
+  }
+
   /// The page after these keys were read. One without a value is left out. If one could not be
   /// read, the whole page fails.
   public KeysView after(Map<Key, Outcome> reads) {
