@@ -1,5 +1,6 @@
 package io.trefoil.service;
 
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /// Reads a listing part by part, so that a long listing is never in memory as a whole.
 ///
@@ -158,11 +160,15 @@ public final class KeyCursor implements AutoCloseable {
     return admitted(share -> fill(share, sink));
   }
 
-  /// Counts the keys and folders.
+  /// Counts the keys and folders. The query's timeout applies to each page, so a count goes on for
+  /// as long as it makes progress and its client waits.
   public Uni<KeyCount> count() {
-    boolean isOfAll = level.hasAllKeys() && after.isEmpty() && left == Integer.MAX_VALUE;
     return atRate(
-        () -> isOfAll ? new TotalCount(this, query.timeoutMillis()).count() : count(KeyCount.NONE));
+        () ->
+            countPage()
+                .flatMap(
+                    first ->
+                        isWanted() ? countRest().map(first::plus) : Uni.createFrom().item(first)));
   }
 
   /// A part that is under way asks for no further page, but keeps the listing's place until it
@@ -179,13 +185,37 @@ public final class KeyCursor implements AutoCloseable {
     return caller.pending.track(service.atRate(asking, part));
   }
 
-  private Uni<KeyCount> count(KeyCount before) {
-    if (isLate()) {
-      return Uni.createFrom().failure(TotalCount.late());
+  private Uni<KeyCount> countRest() {
+    if (!level.delimiter().isEmpty()
+        || level.range().isReverse()
+        || query.limit() < Integer.MAX_VALUE) {
+      return countInOrder();
     }
-    return part()
-        .map(keys -> before.plus(KeyCount.of(keys, key -> level.folderOf(key).isPresent())))
-        .flatMap(sum -> isWanted() ? count(sum) : Uni.createFrom().item(sum));
+    return new PartitionCount(this, level, after.orElseThrow())
+        .countIfMany()
+        .flatMap(
+            many -> {
+              if (many.isEmpty()) {
+                return countInOrder();
+              }
+              after = Optional.empty();
+              return Uni.createFrom().item(many.get());
+            });
+  }
+
+  private Uni<KeyCount> countInOrder() {
+    return Multi.createBy()
+        .repeating()
+        .uni(this::countPage)
+        .whilst(_ -> isWanted())
+        .collect()
+        .with(Collectors.reducing(KeyCount.NONE, KeyCount::plus));
+  }
+
+  private Uni<KeyCount> countPage() {
+    return page(KEYS)
+        .invoke(keys -> advance(keys.size(), behindListed))
+        .map(keys -> KeyCount.of(keys, key -> level.folderOf(key).isPresent()));
   }
 
   /// Waits for the rate first, so that a client that is too fast holds no memory meanwhile. No
@@ -237,20 +267,12 @@ public final class KeyCursor implements AutoCloseable {
     return Uni.createFrom().voidItem();
   }
 
-  private Uni<List<ListedKey>> part() {
-    return page(KEYS).invoke(keys -> advance(keys.size(), behindListed));
-  }
-
   /// Lists keys behind the last listed one.
   private Uni<List<ListedKey>> page(int most) {
     int wanted = Math.min(left, most);
     int asked = Math.min(most, Math.max(wasCutShort ? SMALL_FOLDER * wanted : wanted, least));
     boolean skips = !level.delimiter().isEmpty() && !wasCutShort;
-    return list(
-            new KeyScope.WithPrefix(level, skips, query.values()),
-            behindListed,
-            asked,
-            query.timeoutMillis())
+    return list(new KeyScope.WithPrefix(level, skips, query.values()), behindListed, asked)
         .flatMap(
             view -> {
               ListedPage page = level.fold(new ListedPage(view.keys(), view.next()), wanted);
@@ -275,14 +297,15 @@ public final class KeyCursor implements AutoCloseable {
   }
 
   /// Asks the node for one page, and records the partitions that the page leaves out.
-  Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most, long timeoutMillis) {
+  Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most) {
     if (isClosed) {
       return Uni.createFrom()
           .failure(
               new ProblemException(
                   Problem.of(ProblemKind.REQUEST_TIMEOUT, "The client broke off.")));
     }
-    Uni<KeysView> page = service.node.keys(scope, behind, most, timeoutMillis, query.isPartial());
+    Uni<KeysView> page =
+        service.node.keys(scope, behind, most, query.timeoutMillis(), query.isPartial());
     return service
         .traffic()
         .timed(caller, "list", level.prefix(), KeyCursor::bytesOf, page)

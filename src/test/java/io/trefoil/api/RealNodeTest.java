@@ -250,15 +250,18 @@ class RealNodeTest {
   }
 
   @Test
-  void allKeysAreCountedPartitionByPartition() {
-    request().body("x").put("/v1/kv/counted").then().statusCode(204);
-    await()
-        .until(
-            () -> {
-              int listed = request().get("/v1/kv?count=true&limit=100000").path("count");
-              int counted = request().get("/v1/kv?count=true").path("count");
-              return listed > 0 && listed == counted;
-            });
+  void manyKeysAreCounted() {
+    for (int first = 0; first < 3_000; first += 500) {
+      var operations = new JsonArray();
+      for (int i = first; i < first + 500; i++) {
+        operations.add(JsonObject.of("method", "PUT", "key", "counted/" + i, "value", ""));
+      }
+      String batch = JsonObject.of("operations", operations).encode();
+      await().until(() -> !request().body(batch).post("/v1/kv:batch").asString().contains("type"));
+    }
+    request().body("x").put("/v1/kv/counted0").then().statusCode(204);
+
+    request().get("/v1/kv?count=true&prefix=counted/").then().body("count", equalTo(3_000));
   }
 
   @Test

@@ -174,13 +174,15 @@ class KeyCommandsTest {
     assertTrue(json().path("value").isMissingNode());
   }
 
-  /// A node stops after 2 s otherwise, and a large store takes longer.
   @Test
-  void allKeysAreCountedForAsLongAsANodeMayTake() {
-    store.values().put("/v1/kv?count=true", "{\"count\":7}".getBytes(StandardCharsets.UTF_8));
+  void whatFollowsTheFirstPageIsCountedInOneRequest() {
+    String first = "/v1/kv?count=true&limit=2000";
+    String rest = "/v1/kv?count=true&after=k";
+    store.values().put(first, "{\"count\":7,\"next\":\"k\"}".getBytes(StandardCharsets.UTF_8));
+    store.values().put(rest, "{\"count\":5}".getBytes(StandardCharsets.UTF_8));
     assertEquals(0, run("count"), captured.err());
-    assertEquals("7\n", captured.out());
-    assertEquals(List.of("GET /v1/kv?count=true Trefoil-Timeout=60s"), store.requests());
+    assertEquals("12\n", captured.out());
+    assertEquals(List.of("GET " + first, "GET " + rest + " Trefoil-Timeout=10s"), store.requests());
   }
 
   @ParameterizedTest

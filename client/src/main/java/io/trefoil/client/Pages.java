@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.KeyPath;
+import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.Spliterators;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -22,15 +22,18 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
   private static final Comparator<ListedKey> ASCENDING =
       Comparator.comparing(key -> KeyPath.utf8(key.key()), Arrays::compareUnsigned);
 
-  private final Trefoil store;
+  /** Enough to count some hundred million keys. */
+  private static final Duration MAX_COUNT_TIME = Duration.ofHours(1);
+
   private final String prefix;
-  private final UnaryOperator<HttpCall> kind;
+  private Transport transport;
+  private UnaryOperator<HttpCall> kind;
   private ListOptions options;
   private boolean isAtEnd;
 
   private Pages(Trefoil store, String prefix, ListOptions options, UnaryOperator<HttpCall> kind) {
     super(Long.MAX_VALUE, ORDERED | NONNULL);
-    this.store = store;
+    this.transport = store.transport();
     this.prefix = KeyPath.parameter(prefix);
     this.options = options;
     this.kind = kind;
@@ -46,24 +49,25 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
         .map(page -> keysOf(page, order));
   }
 
-  /** All keys are counted in one request, which is much faster than pages. */
+  /**
+   * The first page is an ordinary request, so a small count keeps to the client's timeout. The rest
+   * is one long request, for which a node has a much faster way than pages.
+   */
   static Size size(Trefoil store, String prefix, ListOptions options) {
     ListOptions counting = options.with("count", "true");
-    long seconds =
-        Math.max(
-            1, Math.min(store.transport().timeout().toSeconds(), HttpCall.MAX_DEADLINE_SECONDS));
-    Pages pages =
-        prefix.isEmpty() && Set.of("partial", "reverse").containsAll(options.parameters.keySet())
-            ? new Pages(
-                store,
-                prefix,
-                counting,
-                call ->
-                    call.expecting("count")
-                        .with(HttpCall.DEADLINE, seconds + "s")
-                        .taking(Duration.ofSeconds(seconds)))
-            : new Pages(store, prefix, sized(counting, 10_000), call -> call.expecting("count"));
-    return StreamSupport.stream(pages, false)
+    Pages pages = new Pages(store, prefix, sized(counting, 2_000), call -> call.expecting("count"));
+    List<JsonNode> counts = new ArrayList<>();
+    if (pages.tryAdvance(counts::add) && !options.parameters.containsKey("limit")) {
+      long seconds =
+          Math.max(
+              1, Math.min(pages.transport.timeout().toSeconds(), HttpCall.MAX_DEADLINE_SECONDS));
+      pages.options = counting.after(counts.get(0).path("next").asText());
+      pages.transport = pages.transport.withLongerAttempts(MAX_COUNT_TIME);
+      pages.kind =
+          call ->
+              call.expecting("count").with(HttpCall.DEADLINE, seconds + "s").taking(MAX_COUNT_TIME);
+    }
+    return Stream.concat(counts.stream(), StreamSupport.stream(pages, false))
         .map(page -> new Size(page.get("count").asLong(), page.path("bytes").asLong()))
         .reduce(new Size(0, 0), (a, b) -> new Size(a.keys() + b.keys(), a.bytes() + b.bytes()));
   }
@@ -96,7 +100,11 @@ final class Pages extends Spliterators.AbstractSpliterator<JsonNode> {
       path.add("prefix=" + prefix);
     }
     options.parameters.forEach((name, value) -> path.add(name + "=" + KeyPath.parameter(value)));
-    JsonNode page = store.send(kind.apply(HttpCall.get(path.toString()))).json();
+    JsonNode page =
+        transport
+            .send(kind.apply(HttpCall.get(path.toString())))
+            .orElseThrow(TrefoilException::of)
+            .json();
     isAtEnd = !page.hasNonNull("next");
     options = options.after(page.path("next").asText());
     if (page.hasNonNull("unavailable")) {

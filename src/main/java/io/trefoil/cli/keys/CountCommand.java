@@ -6,8 +6,6 @@ import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.console.Table;
 import io.trefoil.client.Size;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.http.HttpCall;
-import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,9 +17,6 @@ import picocli.CommandLine.Option;
     description = "Prints how many keys have a value.",
     footer = {"  trefoil count", "  trefoil count orders/", "  trefoil count orders/ --long"})
 public final class CountCommand extends ResultCommand {
-
-  /// How long a node may need to count all keys.
-  private static final Duration MAX_WAIT = Duration.ofSeconds(HttpCall.MAX_DEADLINE_SECONDS);
 
   @Mixin private EndpointOptions nodes;
   @Mixin private KeyScopeOptions scope;
@@ -35,8 +30,7 @@ public final class CountCommand extends ResultCommand {
   @Override
   protected void run() throws InterruptedException {
     Size size;
-    boolean isOfAll = scope.prefix().isEmpty();
-    try (Trefoil client = nodes.client(isOfAll ? MAX_WAIT : Duration.ZERO)) {
+    try (Trefoil client = nodes.client()) {
       size = client.size(scope.prefix(), partial.addTo(scope.options(), console));
     }
 

@@ -6,6 +6,7 @@ import io.trefoil.client.RequestProblem;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -92,6 +93,15 @@ public final class Transport implements AutoCloseable {
    */
   public Transport withTimeout(Duration timeout) {
     return new Transport(nodes, new RetryPolicy(timeout, policy.retryTimeout(), policy.isBulk()));
+  }
+
+  /**
+   * Returns a transport that retries for as long as this one, but waits this much longer for an
+   * answer that is under way. It shares this one's connections.
+   */
+  public Transport withLongerAttempts(Duration more) {
+    Duration retries = Collections.min(List.of(timeout(), policy.retryTimeout()));
+    return new Transport(nodes, new RetryPolicy(timeout().plus(more), retries, policy.isBulk()));
   }
 
   /** The time for one request with all its repetitions. */

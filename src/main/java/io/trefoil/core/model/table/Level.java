@@ -21,14 +21,6 @@ public record Level(String prefix, String delimiter, KeyRange range) {
     this(prefix, delimiter, KeyRange.ALL);
   }
 
-  /// Whether the level has all keys of the store, and no folders.
-  public boolean hasAllKeys() {
-    return prefix.isEmpty()
-        && delimiter.isEmpty()
-        && range.start().isEmpty()
-        && range.end().isEmpty();
-  }
-
   /// The name of the folder in which a key lies; empty if it lies in none.
   public Optional<Key> folderOf(Key key) {
     String text = key.text();
