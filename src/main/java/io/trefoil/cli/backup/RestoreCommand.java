@@ -278,7 +278,7 @@ public final class RestoreCommand extends ResultCommand {
     try (Trefoil client =
         (isClosed ? builder.header("Trefoil-Restore", "true") : builder).build()) {
       var cluster = new ClusterRecords(client);
-      var run = new RestoreRun(console, backup, selection, client, options.clients());
+      var run = new RestoreRun(console, backup, selection, client, options.clients(), isClosed);
       if (isDryRun) {
         preview(run);
         return;

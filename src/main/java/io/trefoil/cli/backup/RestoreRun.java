@@ -42,7 +42,14 @@ final class RestoreRun {
 
   /// @param console where the progress is shown
   /// @param clients the most simultaneous requests
-  RestoreRun(Console console, Backup backup, KeySelection selection, Trefoil store, int clients) {
+  /// @param isClosed whether the cluster has no other writers, so that a write may be done twice
+  RestoreRun(
+      Console console,
+      Backup backup,
+      KeySelection selection,
+      Trefoil store,
+      int clients,
+      boolean isClosed) {
     this.console = console;
     this.backup = backup;
     this.selection = selection;
@@ -51,7 +58,7 @@ final class RestoreRun {
     this.settings =
         new RecordPipeline.Settings(
             throttle, entry -> selection.contains(entry.key().text()), false);
-    this.steps = new RecordSteps(store.unwrap(Transport.class), throttle, false);
+    this.steps = new RecordSteps(store.unwrap(Transport.class), throttle, isClosed);
   }
 
   /// Writes the records. With [ConflictPolicy#REFUSE], all keys are compared first.
