@@ -175,6 +175,27 @@ class KeyCommandsTest {
   }
 
   @Test
+  void anExportThatBreaksOffCannotBeLoadedAsIfItWereComplete(@TempDir Path folder)
+      throws IOException {
+    String page =
+        """
+        {"keys":[{"key":"a","version":"1","size":1,"contentType":"text/plain","value":"1"}],"next":"a"}""";
+    store
+        .values()
+        .put("/v1/kv?prefix=&limit=100&values=true", page.getBytes(StandardCharsets.UTF_8));
+    assertTrue(run("list", "--values") != 0);
+    String export = captured.out();
+    assertEquals(2, export.lines().count(), export + store.requests());
+
+    // The second is what a killed process leaves.
+    for (String text : List.of(export, export.substring(0, export.indexOf('\n') + 2))) {
+      Path file = Files.writeString(folder.resolve("export"), text);
+      assertEquals(1, run("load", file.toString()), captured.err());
+      assertTrue(captured.out().contains("not complete"), captured.out());
+    }
+  }
+
+  @Test
   void whatFollowsTheFirstPageIsCountedInOneRequest() {
     String first = "/v1/kv?count=true&limit=2000";
     String rest = "/v1/kv?count=true&after=k";

@@ -153,6 +153,8 @@ public class KeyListRoute {
 
   private void write(RoutingContext http, KeyCursor keys, Buffer lines, JsonObject end) {
     HttpServerResponse response = http.response();
+    Buffer text =
+        unsent(response, lines.appendBuffer(keys.isWanted() ? Buffer.buffer("{") : line(end)));
     if (!response.headWritten()) {
       response.putHeader(HttpHeaders.CONTENT_TYPE, ListQuery.LINES_TYPE).setChunked(true);
     }
@@ -163,8 +165,8 @@ public class KeyListRoute {
     }
     Future<Void> sent =
         keys.isWanted()
-            ? response.write(lines).onSuccess(_ -> stream(http, keys))
-            : response.end(lines.appendBuffer(line(end)));
+            ? response.write(text).onSuccess(_ -> stream(http, keys))
+            : response.end(text);
     unreadAnswers.sending(
         http.request(),
         Callers.of(http).client(),
@@ -181,10 +183,16 @@ public class KeyListRoute {
           .document(problem)
           .chain(json -> withUnavailable(new JsonObject().put("problem", json), keys))
           .subscribe()
-          .with(end -> response.end(line(end)));
+          .with(end -> response.end(unsent(response, line(end))));
     } else {
       answers.send(response, problem);
     }
+  }
+
+  /// Each part ends with the brace that begins the next line. So a stream that breaks off between
+  /// two parts does not look like a complete file.
+  private static Buffer unsent(HttpServerResponse response, Buffer lines) {
+    return response.headWritten() ? lines.slice(1, lines.length()) : lines;
   }
 
   private static Buffer line(JsonObject json) {

@@ -1,7 +1,9 @@
 package io.trefoil.cli.keys;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
@@ -12,6 +14,7 @@ import io.trefoil.cli.load.ListedLine;
 import io.trefoil.client.ListOptions;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
 import java.time.Instant;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -70,6 +73,8 @@ public final class ListCommand extends Subcommand {
       description = "Print one JSON document per line, with key, version, size and media type.")
   private boolean json;
 
+  private String unprinted = "";
+
   @Override
   protected void run() throws InterruptedException {
     OptionCheck.atLeast("--limit", limit, 1);
@@ -91,22 +96,36 @@ public final class ListCommand extends Subcommand {
   }
 
   private void print(Stream<ListedKey> keys) {
-    keys.limit(limit)
-        .takeWhile(_ -> !console.isOutputClosed())
-        .forEach(key -> console.out().println(json ? OneLine.json(key.json()) : line(key)));
     // A file of records must show that it is incomplete.
-    if (json || values) {
-      partial
-          .unavailable()
-          .map(
-              lacking ->
-                  JsonNodeFactory.instance
-                      .objectNode()
-                      .set(PartialOption.FIELD, lacking)
-                      .toString())
-          .ifPresent(console.out()::println);
+    boolean isExport = json || values;
+    try {
+      keys.limit(limit)
+          .takeWhile(_ -> !console.isOutputClosed())
+          .forEach(key -> printLine(json ? OneLine.json(key.json()) : line(key)));
+      if (isExport) {
+        partial.unavailable().ifPresent(lacking -> printGap(PartialOption.FIELD, lacking));
+      }
+    } catch (TrefoilException e) {
+      if (isExport && !unprinted.isEmpty()) {
+        printGap("problem", TextNode.valueOf(e.getMessage()));
+      }
+      throw e;
+    } finally {
+      console.out().print(unprinted);
+      console.out().flush();
     }
-    console.out().flush();
+  }
+
+  private void printGap(String field, JsonNode reason) {
+    printLine(OneLine.json(JsonNodeFactory.instance.objectNode().set(field, reason)));
+  }
+
+  /// Until the list is complete, the output ends after the first character of a line, which is no
+  /// record. So `load` refuses the file even if this process is killed.
+  private void printLine(String line) {
+    int first = line.offsetByCodePoints(0, 1);
+    console.out().print(unprinted + line.substring(0, first));
+    unprinted = line.substring(first) + System.lineSeparator();
   }
 
   private String line(ListedKey key) {

@@ -13,9 +13,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,7 +42,7 @@ public final class ExportReader implements RecordSource {
 
   private final FileFormat format;
   private final JsonParser parser;
-  private final Map<Key, Long> seen = new HashMap<>();
+  private final SeenKeys seen = new SeenKeys();
   private long number;
 
   /// Whether the last document says that etcd has more keys than it sent.
@@ -125,7 +123,7 @@ public final class ExportReader implements RecordSource {
     hasMore |= parser.currentToken() == JsonToken.VALUE_TRUE && "more".equals(parser.currentName());
   }
 
-  private RecordLine line(JsonNode json) {
+  private RecordLine line(JsonNode json) throws IOException {
     if (!json.path("key").isTextual()) {
       return malformedRecord(
           json.has("Key")
@@ -136,18 +134,19 @@ public final class ExportReader implements RecordSource {
     if (value.isEmpty()) {
       return malformedRecord("the value is not text in Base64");
     }
+    Key key;
     try {
-      Key key = new Key(keyOf(json.path("key")));
-      Long before = seen.putIfAbsent(key, number);
-      return before == null
-          ? new RecordLine.Entry(
-              number, key, value.get(), Optional.empty(), Optional.empty(), lost(json))
-          : malformedRecord("the key is the same as in record " + before);
+      key = new Key(keyOf(json.path("key")));
     } catch (IllegalArgumentException e) {
       return malformedRecord("the key is not valid: " + e.getMessage());
     } catch (IOException _) {
       return malformedRecord("the key is not UTF-8 in Base64");
     }
+    Optional<Long> before = seen.add(key, number);
+    return before.isEmpty()
+        ? new RecordLine.Entry(
+            number, key, value.get(), Optional.empty(), Optional.empty(), lost(json))
+        : malformedRecord("the key is the same as in record " + before.get());
   }
 
   /// Such as etcd's lease, or Consul's flags and namespace.
@@ -209,5 +208,6 @@ public final class ExportReader implements RecordSource {
   @Override
   public void close() throws IOException {
     parser.close();
+    seen.close();
   }
 }

@@ -27,6 +27,8 @@ public final class ListedLine {
   /// Fields of a listing that are ignored, because the store that takes the record derives them.
   private static final List<String> DERIVED = List.of("version", "size");
 
+  private static final String FOR_DOCUMENTS = "; for documents, add --format json --key FIELD";
+
   private ListedLine() {}
 
   /// The line for a key of a listing with values.
@@ -72,7 +74,11 @@ public final class ListedLine {
         (name, value) -> {
           if (!FIELDS.contains(name) && !DERIVED.contains(name)) {
             throw new IllegalArgumentException(
-                "the field '" + OneLine.of(name) + "' cannot be loaded; a record has " + FIELDS);
+                "the field '"
+                    + OneLine.of(name)
+                    + "' cannot be loaded; a record has "
+                    + FIELDS
+                    + FOR_DOCUMENTS);
           }
           if (FIELDS.contains(name) && !value.isTextual() && !value.isNull()) {
             throw new IllegalArgumentException("'" + name + "' is not a string");
@@ -89,7 +95,7 @@ public final class ListedLine {
     }
     return Stream.of("unavailable", "next", "problem", "detail").anyMatch(json::hasNonNull)
         ? "the listing is not complete: " + OneLine.json(json)
-        : "the record has no key";
+        : "the record has no key" + FOR_DOCUMENTS;
   }
 
   private static byte[] valueOf(JsonNode json) {

@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
     header = "Write the records of a file, or copy a running Redis.",
     description =
         "Each line of the file is a key, a tab, and the value. What 'trefoil list --values'"
-            + " prints can be read too, and exports of Consul and etcd."
+            + " prints can be read too. --format reads CSV, JSON documents, and exports of Consul and etcd."
             + " The file may be compressed with gzip."
             + " Each request has many records; the requests are spread over the given nodes. A"
             + " record that was not written is tried again at the next node. Malformed lines are"
@@ -60,6 +60,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil load packages.tsv",
       "  trefoil load packages.tsv.gz -e localhost:8080,localhost:8081 --clients 16 --verify",
       "  trefoil load packages.tsv -e localhost:8082 --verify-only",
+      "  trefoil load cities.csv --format csv --key id --prefix cities/",
       "  generate | trefoil load - --verify",
       "  trefoil load redis://old-host:6379 --verify",
       "  consul kv export | trefoil load - --format consul"
@@ -82,10 +83,30 @@ public final class LoadCommand extends ResultCommand {
       paramLabel = "FORMAT",
       defaultValue = "tsv",
       description =
-          "What the file looks like: ${COMPLETION-CANDIDATES}. 'consul' is the output of 'consul kv"
+          "What the file looks like: ${COMPLETION-CANDIDATES}. 'csv' has a header. 'json' is one document in each line, or an array of them. 'consul' is the output of 'consul kv"
               + " export', 'etcd' that of 'etcdctl get --prefix \"\" -w json'. Default:"
               + " ${DEFAULT-VALUE}.")
   private FileFormat format;
+
+  @Option(
+      names = "--key",
+      paramLabel = "NAME",
+      description =
+          "For csv and json: the column or field that is the key, such as id or owner.id. The whole"
+              + " row or document becomes the value, as JSON.")
+  private String keyField;
+
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "For csv and json: what stands before each key, such as cities/.")
+  private String prefix;
+
+  @Option(
+      names = "--separator",
+      paramLabel = "CHARACTER",
+      description = "For csv: what stands between columns, such as ';' or tab. Default: a comma.")
+  private String separator;
 
   @Option(
       names = "--clients",
@@ -166,6 +187,7 @@ public final class LoadCommand extends ResultCommand {
   /// Whether the cluster is lost: a record has failed, and no other has succeeded for too long.
   private volatile boolean isStalled;
 
+  private final Set<String> warnings = new TreeSet<>();
   private RedisContents redis = RedisContents.NONE;
 
   @Override
@@ -211,6 +233,7 @@ public final class LoadCommand extends ResultCommand {
     if (isRedis() && format != FileFormat.TSV) {
       throw new CommandFailedException(ExitCode.USAGE, "--format is only for files");
     }
+    var _ = layout();
     if (isSame(acknowledged, file) || isSame(acknowledged, only)) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--acknowledged would replace " + acknowledged + ", which is read");
@@ -230,6 +253,31 @@ public final class LoadCommand extends ResultCommand {
     OptionCheck.atLeast("--clients", clients, 1);
     OptionCheck.between("--batch", batch, 1, 1_000);
     OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
+  }
+
+  private DocumentLayout layout() {
+    if (format.hasDocuments() && keyField == null) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "--format " + format + " needs --key, the column or field that is the key");
+    }
+    if (!format.hasDocuments() && (keyField != null || prefix != null)) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--key and --prefix need --format csv or json");
+    }
+    if (separator != null && (format != FileFormat.CSV || !separator.matches("tab|[\\t -!#-~]"))) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--separator needs --format csv, and is one ASCII character or 'tab'");
+    }
+    if (prefix != null) {
+      OptionCheck.prefix(prefix, "for none, leave --prefix out");
+    }
+    return format.hasDocuments()
+        ? new DocumentLayout(
+            keyField,
+            prefix == null ? "" : prefix,
+            separator == null ? ',' : separator.replace("tab", "\t").charAt(0))
+        : DocumentLayout.NONE;
   }
 
   private static boolean isSame(Path written, Path read) {
@@ -323,6 +371,7 @@ public final class LoadCommand extends ResultCommand {
     List<String> extra =
         reports.containsKey("equal") && only == null && !isStalled ? onlyIn(client) : List.of();
     print(reports, extra);
+    warnings.forEach(warning -> console.message("warning: " + warning));
     ExitCode worst =
         reports.values().stream().map(LoadReport::exitCode).max(naturalOrder()).orElseThrow();
     if (worst == ExitCode.OK && !unused.isEmpty()) {
@@ -357,7 +406,7 @@ public final class LoadCommand extends ResultCommand {
     String options =
         "format=%s ttl=%s text=%s lossy=%s acknowledged=%s only=%s"
             .formatted(
-                format,
+                format.hasDocuments() ? format + " " + layout() : format,
                 ttl,
                 text,
                 lossy,
@@ -408,7 +457,8 @@ public final class LoadCommand extends ResultCommand {
       throws IOException, InterruptedException {
     LoadReport report;
     try (Progress progress = Progress.ofBytes(console, pass.task(), Files.size(records));
-        RecordSource source = RecordFile.open(records, format, text, progress::step);
+        RecordSource source =
+            RecordFile.open(records, format, layout(), text, progress::step, warnings::add);
         KeyLog log = KeyLog.open(pass.keyLog(), pass.state().isContinued())) {
       Consumer<RecordResult> listener =
           result -> {

@@ -8,8 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -29,7 +27,7 @@ public final class TsvReader implements RecordSource {
 
   private final InputStream in;
   private final boolean isText;
-  private final Map<Key, Long> seen = new HashMap<>();
+  private final SeenKeys seen = new SeenKeys();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final byte[] buffer = new byte[BUFFER];
   private int position;
@@ -103,6 +101,7 @@ public final class TsvReader implements RecordSource {
   @Override
   public void close() throws IOException {
     in.close();
+    seen.close();
   }
 
   private RecordLine parse(byte[] bytes) throws IOException {
@@ -119,8 +118,9 @@ public final class TsvReader implements RecordSource {
               ? new RecordLine.Entry(
                   number, new Key(text), Arrays.copyOfRange(bytes, tab + 1, bytes.length))
               : withoutTab(text);
-      Long before = seen.putIfAbsent(entry.key(), number);
-      return before == null ? entry : malformed("the key is the same as on line " + before);
+      return seen.add(entry.key(), number)
+          .map(before -> malformed("the key is the same as on line " + before))
+          .orElse(entry);
     } catch (CharacterCodingException _) {
       return malformed(hasTab ? "the key is not UTF-8" : "the line has no tab, and is not UTF-8");
     } catch (IllegalArgumentException e) {
@@ -132,6 +132,12 @@ public final class TsvReader implements RecordSource {
     if (number == 1) {
       refuseExport(text, CONSUL, FileFormat.CONSUL);
       refuseExport(text, ETCD, FileFormat.ETCD);
+      if (!text.startsWith("{") && (text.contains(",") || text.contains(";"))) {
+        throw new IOException("the first line has no tab; for CSV, add --format csv --key COLUMN");
+      }
+    }
+    if (text.codePoints().count() == 1 && !hasInput()) {
+      throw new IllegalArgumentException("the file ends within a line, so it is not complete");
     }
     if (!text.startsWith("{")) {
       throw new IllegalArgumentException("there is no tab after the key");
@@ -143,7 +149,7 @@ public final class TsvReader implements RecordSource {
       throws IOException {
     if (beginning.matcher(line).lookingAt()) {
       throw new IOException(
-          "the file begins like an export of %s; if it is one, add --format %1$s"
+          "the file begins like an export of %s; if it is one, add --format %1$s; for other JSON, add --format json --key FIELD"
               .formatted(format));
     }
   }

@@ -23,10 +23,14 @@ class RecordFileTest {
     Path file = folder.toRealPath().resolve("records");
     Files.write(file, "a\tb\n".getBytes(StandardCharsets.UTF_16));
     for (FileFormat format : FileFormat.values()) {
-      assertThrows(IOException.class, () -> RecordFile.open(file, format, false, _ -> {}));
+      assertThrows(
+          IOException.class,
+          () -> RecordFile.open(file, format, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
     }
     Files.writeString(file, "no list");
-    assertThrows(IOException.class, () -> RecordFile.open(file, FileFormat.ETCD, false, _ -> {}));
+    assertThrows(
+        IOException.class,
+        () -> RecordFile.open(file, FileFormat.ETCD, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
 
     assertEquals(List.of(), openFiles().filter(file::equals).toList());
   }

@@ -57,14 +57,19 @@ class TsvReaderTest {
     Path file = Files.writeString(folder.resolve("records"), "\ufeffa\t1\r\nb\t2\r\n");
     var refusal =
         assertThrows(
-            IOException.class, () -> RecordFile.open(file, FileFormat.TSV, false, _ -> {}));
+            IOException.class,
+            () ->
+                RecordFile.open(
+                    file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
     assertTrue(refusal.getMessage().contains("--text"), refusal::getMessage);
-    try (RecordSource reader = RecordFile.open(file, FileFormat.TSV, true, _ -> {})) {
+    try (RecordSource reader =
+        RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, true, _ -> {}, _ -> {})) {
       assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
       assertEquals(0, reader.carriageReturns());
     }
     Path marked = Files.writeString(folder.resolve("lines"), "a\t1\r\nb\t2\r\nc\t3\n");
-    try (RecordSource reader = RecordFile.open(marked, FileFormat.TSV, false, _ -> {})) {
+    try (RecordSource reader =
+        RecordFile.open(marked, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})) {
       all(reader);
       assertEquals(2, reader.carriageReturns());
     }
@@ -75,14 +80,20 @@ class TsvReaderTest {
   void utf16WithoutAMarkIsRefusedToo() throws IOException {
     Path file = Files.writeString(folder.resolve("c"), "ключ\tя\n", StandardCharsets.UTF_16LE);
     assertThrows(
-        IOException.class, () -> RecordFile.open(file, FileFormat.TSV, false, _ -> {}).close());
+        IOException.class,
+        () ->
+            RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})
+                .close());
   }
 
   @Test
   void textInUtf16IsRefused() throws IOException {
     Path file = Files.writeString(folder.resolve("r"), "\ufeffa\t1\n", StandardCharsets.UTF_16LE);
     var refusal =
-        assertThrows(IOException.class, () -> RecordFile.open(file, FileFormat.TSV, true, _ -> {}));
+        assertThrows(
+            IOException.class,
+            () ->
+                RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, true, _ -> {}, _ -> {}));
     assertTrue(refusal.getMessage().contains("UTF-16"), refusal::getMessage);
   }
 
@@ -117,7 +128,9 @@ class TsvReaderTest {
     byte[] plain = "a\t1\nb\t2\n".repeat(1).getBytes(StandardCharsets.UTF_8);
     Path file = Files.write(folder.resolve("records"), packed ? packed(plain) : plain);
     AtomicLong consumed = new AtomicLong();
-    try (RecordSource reader = RecordFile.open(file, FileFormat.TSV, false, consumed::addAndGet)) {
+    try (RecordSource reader =
+        RecordFile.open(
+            file, FileFormat.TSV, DocumentLayout.NONE, false, consumed::addAndGet, _ -> {})) {
       assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
     }
     assertEquals(Files.size(file), consumed.get());
@@ -127,7 +140,8 @@ class TsvReaderTest {
   @ValueSource(strings = {"", "a"})
   void aFileTooShortToBePackedIsNot(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("records"), text);
-    try (RecordSource reader = RecordFile.open(file, FileFormat.TSV, false, _ -> {})) {
+    try (RecordSource reader =
+        RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})) {
       assertEquals(text.length(), all(reader).size());
     }
   }
@@ -141,13 +155,22 @@ class TsvReaderTest {
     Path file = folder.resolve("records");
 
     try (RecordSource reader =
-        RecordFile.open(Files.write(file, both), FileFormat.TSV, false, _ -> {})) {
+        RecordFile.open(
+            Files.write(file, both),
+            FileFormat.TSV,
+            DocumentLayout.NONE,
+            false,
+            _ -> {},
+            _ -> {})) {
       assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
     }
     both[first.length]++;
     Files.write(file, both);
     assertThrows(
-        ZipException.class, () -> RecordFile.open(file, FileFormat.TSV, false, _ -> {}).close());
+        ZipException.class,
+        () ->
+            RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})
+                .close());
   }
 
   private static byte[] packed(byte[] plain) throws IOException {

@@ -1,0 +1,49 @@
+package io.trefoil.cli.load;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.cli.console.OneLine;
+import io.trefoil.core.model.Key;
+
+/// How the rows of CSV, or JSON documents, become records.
+///
+/// @param field the column or field that has the key. Dots lead into nested objects
+/// @param prefix stands before each key
+/// @param separator stands between the columns of CSV
+public record DocumentLayout(String field, String prefix, char separator) {
+
+  /// For the formats that have keys of their own.
+  public static final DocumentLayout NONE = new DocumentLayout("", "", ',');
+
+  /// The key of a document.
+  ///
+  /// @throws IllegalArgumentException with the reason, if it has no valid one
+  Key keyOf(JsonNode document) {
+    if (!document.isObject()) {
+      throw new IllegalArgumentException("the document is not a JSON object");
+    }
+    JsonNode id = document.path(field);
+    if (id.isMissingNode()) {
+      id = document;
+      for (String step : field.split("\\.", -1)) {
+        id = id.path(step);
+      }
+    }
+    if (id.isTextual() && !id.asText().isEmpty() || id.isNumber()) {
+      return new Key(prefix + id.asText());
+    }
+    throw new IllegalArgumentException(
+        id.isMissingNode()
+            ? "there is no field '%s'; the document has %s".formatted(field, fieldsOf(document))
+            : id.isObject() && !id.isEmpty()
+                ? "'%s' is an object; name a field in it, as in --key '%1$s.%s'"
+                    .formatted(field, OneLine.of(id.fieldNames().next()))
+                : "'%s' is %.40s; a key must be text or a number"
+                    .formatted(field, OneLine.json(id)));
+  }
+
+  private static String fieldsOf(JsonNode document) {
+    return "%.200s"
+        .formatted(
+            OneLine.of(document.propertyStream().map(each -> each.getKey()).toList().toString()));
+  }
+}

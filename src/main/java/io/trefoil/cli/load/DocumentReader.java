@@ -1,0 +1,77 @@
+package io.trefoil.cli.load;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.trefoil.core.model.Key;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/// Makes a record of each document of a file: its key is one of the fields, and its value is the
+/// whole document as JSON. A document with the key of an earlier one is malformed.
+abstract sealed class DocumentReader implements RecordSource permits CsvReader, JsonReader {
+
+  private final DocumentLayout layout;
+  private final SeenKeys seen = new SeenKeys();
+
+  /// The line on which the current document begins.
+  long number;
+
+  DocumentReader(DocumentLayout layout) {
+    this.layout = layout;
+  }
+
+  /// Sets [#number], and reads the next document; empty at the end.
+  ///
+  /// @throws IllegalArgumentException with the reason, if only this document is wrong
+  abstract Optional<JsonNode> nextDocument() throws IOException;
+
+  @Override
+  public final Optional<RecordLine> next() throws IOException {
+    try {
+      Optional<JsonNode> document = nextDocument();
+      return document.isEmpty() ? Optional.empty() : Optional.of(recordOf(document.get()));
+    } catch (IllegalArgumentException e) {
+      return Optional.of(new RecordLine.Malformed(number, String.valueOf(e.getMessage())));
+    } catch (JsonProcessingException e) {
+      throw new IOException("from line %d on: %s".formatted(number, e.getOriginalMessage()), e);
+    }
+  }
+
+  private RecordLine recordOf(JsonNode document) throws IOException {
+    Key key = layout.keyOf(document);
+    String json = document.toString();
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(json)) {
+      throw new IllegalArgumentException("the document has one half of a character");
+    }
+    Optional<Long> before = seen.add(key, number);
+    return before.isPresent()
+        ? new RecordLine.Malformed(number, "the key is the same as on line " + before.get())
+        : new RecordLine.Entry(
+            number,
+            key,
+            json.getBytes(StandardCharsets.UTF_8),
+            Optional.of("application/json"),
+            Optional.empty(),
+            List.of());
+  }
+
+  /// Decodes text that was read as Latin-1, a character for each byte. That way a byte that is not
+  /// UTF-8 spoils only its own document.
+  static String utf8(String bytes) {
+    try {
+      var encoded = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
+      return StandardCharsets.UTF_8.newDecoder().decode(encoded).toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException("the text is not UTF-8; iconv converts the file", e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    seen.close();
+  }
+}
