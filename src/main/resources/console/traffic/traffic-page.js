@@ -16,7 +16,9 @@ const clientName = (name) => (name === null ? hidden("only operators see clients
 const keyLink = (key) =>
   key === null
     ? hidden("a key that you may not read")
-    : html`<a href=${href("keys", { key })}>${keyName(key)}</a>`;
+    : /\*$|^\/v1\/|^Redis /.test(key) // a prefix, or a request about no key
+      ? keyName(key)
+      : html`<a href=${href("keys", { key })}>${keyName(key)}</a>`;
 
 /** What the clients of the whole cluster ask for. */
 class TrafficPage extends View {

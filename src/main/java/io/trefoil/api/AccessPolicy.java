@@ -7,6 +7,7 @@ import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
+import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.RequestCheck;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
@@ -17,6 +18,7 @@ import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
 import io.trefoil.service.ClientNetwork;
+import io.trefoil.service.KeyService;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,6 +44,7 @@ public class AccessPolicy {
   private final Authenticator tokens;
   private final Provider<HttpAuthenticator> provider;
   private final AccessLog log;
+  private final KeyService service;
   private final UnreadAnswers unreadAnswers;
 
   @Inject
@@ -49,7 +52,9 @@ public class AccessPolicy {
       Authenticator tokens,
       Provider<HttpAuthenticator> provider,
       AccessLog log,
-      UnreadAnswers unreadAnswers) {
+      UnreadAnswers unreadAnswers,
+      KeyService service) {
+    this.service = service;
     this.unreadAnswers = unreadAnswers;
     this.tokens = tokens;
     this.provider = provider;
@@ -117,10 +122,20 @@ public class AccessPolicy {
     return headers.contains(FORWARDED) || headers.contains(FORWARDED_FOR) || headers.contains(VIA);
   }
 
+  private static String subjectOf(RoutingContext http, ApiEndpoint endpoint) {
+    String key = ProblemAnswers.keyOf(http);
+    return key.isEmpty() ? endpoint.route : key;
+  }
+
   /// Throws the problem of a request that is not allowed.
   private void check(RoutingContext http, Caller caller) {
     RequestTarget target = RequestTarget.of(http);
-    Optional<Need> need = ApiEndpoint.of(target).need;
+    ApiEndpoint endpoint = ApiEndpoint.of(target);
+    if (endpoint != ApiEndpoint.TRAFFIC) {
+      Runnable count = service.traffic().begin(caller, () -> subjectOf(http, endpoint));
+      http.addEndHandler(_ -> count.run());
+    }
+    Optional<Need> need = endpoint.need;
     need.ifPresent(caller::require);
     Callers.set(
         http, RequestOptions.isRestore(http.request().headers()) ? caller.restoring() : caller);

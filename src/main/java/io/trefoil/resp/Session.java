@@ -11,6 +11,7 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandSpec;
 import io.trefoil.redis.KeyName;
 import io.trefoil.redis.Publication;
+import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
 import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.resp.channel.Delivery;
@@ -219,6 +220,15 @@ public final class Session {
   /// @param database its number, or `all`
   public Uni<Void> announceFlush(String database) {
     return services.announcements().announceFlush(caller(), database);
+  }
+
+  /// Runs a command alone. It counts as traffic even if it needs no operation.
+  public Uni<Reply> counted(PortCommand alone, Supplier<Uni<Reply>> work) {
+    if (caller == null) {
+      return work.get();
+    }
+    Runnable count = keys().traffic().begin(caller, () -> "Redis " + alone.name());
+    return work.get().eventually(count);
   }
 
   /// Records the failure of a command for the operator, if a limit has caused it.

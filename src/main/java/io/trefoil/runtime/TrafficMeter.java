@@ -1,7 +1,6 @@
 package io.trefoil.runtime;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.report.NodeTraffic;
 import io.trefoil.core.model.report.NodeTraffic.Incident;
 import io.trefoil.core.model.report.NodeTraffic.Usage;
@@ -120,8 +119,9 @@ public final class TrafficMeter {
   /// any of them may have caused the wait.
   ///
   /// @param usage the name of the client, and the load of the one request
+  /// @param keys the keys, or the name of whatever else it asks for
   /// @param weight how many requests it stands for
-  public synchronized void count(Usage usage, Collection<Key> keys, int weight) {
+  public synchronized void count(Usage usage, Collection<String> keys, int weight) {
     Slot slot = currentSlot();
     long bytes = usage.bytes() * weight;
     long micros = usage.micros() * weight;
@@ -129,9 +129,9 @@ public final class TrafficMeter {
         new Usage(NodeTraffic.cut(usage.name()), usage.requests() * weight, bytes, micros);
     slot.total = slot.total.plus(ofClient);
     slot.clients.add(ofClient);
-    for (Key key : keys) {
+    for (String key : keys) {
       long requests = Math.ceilDiv(usage.requests(), keys.size()) * weight;
-      slot.keys.add(new Usage(key.text(), requests, bytes / keys.size(), micros));
+      slot.keys.add(new Usage(key, requests, bytes / keys.size(), micros));
     }
     slot.samples++;
     sampling = new Sampling(1 + slot.samples / SAMPLES_PER_STEP, slot.beganNanos + SLOT_NANOS);

@@ -32,6 +32,9 @@ public final class Caller {
   /// How many of its operations wait in the node's queue.
   final AtomicInteger waitingOperations;
 
+  /// How often the [TrafficRecorder] has counted something for it.
+  final AtomicInteger counted;
+
   /// See [#inParts].
   final boolean isInParts;
 
@@ -68,6 +71,7 @@ public final class Caller {
       AccessLog log,
       Optional<Instant> expires) {
     this.waitingOperations = new AtomicInteger();
+    this.counted = new AtomicInteger();
     this.pending = new PendingWork();
     this.isInParts = false;
     this.isRestoring = false;
@@ -90,6 +94,7 @@ public final class Caller {
     this.realm = whole.realm;
     this.expires = whole.expires;
     this.waitingOperations = whole.waitingOperations;
+    this.counted = whole.counted;
     this.pending = whole.pending;
     this.isInParts = isInParts;
     this.isRestoring = isRestoring;

@@ -308,7 +308,13 @@ public final class KeyCursor implements AutoCloseable {
         service.node.keys(scope, behind, most, query.timeoutMillis(), query.isPartial());
     return service
         .traffic()
-        .timed(caller, "list", level.prefix(), KeyCursor::bytesOf, page)
+        .timed(
+            caller,
+            "list",
+            level.prefix(),
+            TrafficRecorder.underPrefix(level.prefix()),
+            KeyCursor::bytesOf,
+            page)
         .invoke(
             view -> {
               if (view.failure().isPresent()) {

@@ -203,7 +203,12 @@ public class KeyService {
         caller,
         () ->
             traffic.timed(
-                caller, "publish", "", _ -> request.bytes().length, node.broadcast(request)));
+                caller,
+                "publish",
+                "",
+                "Redis pub/sub",
+                _ -> request.bytes().length,
+                node.broadcast(request)));
   }
 
   /// The maximum number of commands to combine in one operation. With more, the rate limit would
@@ -451,6 +456,7 @@ public class KeyService {
                                     caller,
                                     "snapshot",
                                     "",
+                                    "/v1/snapshots",
                                     KeyService::bytesOfPage,
                                     caller.pending.track(node.snapshot(request))))
                         .map(answer)));

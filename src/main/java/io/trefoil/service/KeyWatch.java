@@ -1,6 +1,8 @@
 package io.trefoil.service;
 
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Record;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.NodeFacade;
@@ -9,6 +11,7 @@ import io.trefoil.service.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -27,6 +30,7 @@ public final class KeyWatch implements AutoCloseable {
   private final KeyService service;
   private final Caller caller;
   private final WatchedKeys keys;
+  private final String subject;
   private final boolean values;
   private final Budget.Hold place;
   private final Budget.Hold kept;
@@ -35,6 +39,9 @@ public final class KeyWatch implements AutoCloseable {
   /// The actions that end the current run, which lasts from [#start] to [#pause]. The identity of
   /// the list also identifies the run, so that late events of an earlier run can be dropped.
   private List<Runnable> run = List.of();
+
+  /// When the first start was, until it is counted as a request.
+  private OptionalLong beganNanos = OptionalLong.empty();
 
   private boolean isStarted;
   private boolean isCaughtUp;
@@ -50,6 +57,11 @@ public final class KeyWatch implements AutoCloseable {
     this.service = service;
     this.caller = caller;
     this.keys = keys;
+    this.subject =
+        switch (keys) {
+          case WatchedKeys.One(Key key) -> key.text();
+          case WatchedKeys.WithPrefix(String prefix) -> TrafficRecorder.underPrefix(prefix);
+        };
     this.values = values;
     this.place = place;
     this.kept = service.memory.answers().open(caller.client());
@@ -85,12 +97,14 @@ public final class KeyWatch implements AutoCloseable {
         event ->
             guard.accept(
                 () -> {
+                  recordTraffic(event);
                   count(event);
                   watcher.accept(event);
                 });
     Supplier<Uni<Long>> begin =
         () -> service.node.watch(keys, position, values, timeoutMillis, guarded);
     Uni<Long> begun = isStarted ? begin.get() : service.atRate(caller, begin);
+    beganNanos = isStarted ? beganNanos : OptionalLong.of(System.nanoTime());
     isStarted = true;
     begun
         .subscribe()
@@ -110,6 +124,21 @@ public final class KeyWatch implements AutoCloseable {
                       }
                       watcher.accept(new WatchEvent.Failed(NodeFacade.whyUnanswered(failure)));
                     }));
+  }
+
+  /// The time until the watch begins is that of a request. Its events add only their bytes.
+  private void recordTraffic(WatchEvent event) {
+    if (beganNanos.isPresent()) {
+      long micros = (System.nanoTime() - beganNanos.getAsLong()) / 1_000;
+      beganNanos = OptionalLong.empty();
+      service.traffic().count(caller, subject, 1, 0, micros);
+    }
+    if (event instanceof WatchEvent.Changed changed) {
+      long bytes =
+          changed.changes().stream().mapToLong(change -> change.key().bytes()).sum()
+              + changed.records().values().stream().mapToLong(Record::valueBytes).sum();
+      service.traffic().count(caller, subject, 0, bytes, 0);
+    }
   }
 
   private void count(WatchEvent event) {

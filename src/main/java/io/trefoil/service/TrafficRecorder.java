@@ -13,6 +13,7 @@ import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// Tells the node's [TrafficMeter] of the requests of both protocols, and counts the operations
@@ -74,24 +75,57 @@ public final class TrafficRecorder {
     }
   }
 
-  /// Records work that is about no single key, such as a page of a listing, when it ends.
+  /// Records work that is no operation, such as a page of a listing, when it ends.
   ///
   /// @param prefix empty if it has none
+  /// @param subject what it counts for among the keys, such as [#underPrefix]
   <T> Uni<T> timed(
-      Caller caller, String request, String prefix, ToLongFunction<T> bytes, Uni<T> work) {
+      Caller caller,
+      String request,
+      String prefix,
+      String subject,
+      ToLongFunction<T> bytes,
+      Uni<T> work) {
     var source = new CallerSource(caller, false);
     return work.invoke(
         result -> {
-          var usage =
-              new Usage(caller.nameAndHost(), 1, bytes.applyAsLong(result), source.micros());
-          int weight = weightOf(usage.bytes(), usage.micros());
-          if (weight > 0 && !caller.isWarmUp()) {
-            meter.count(usage, List.of(), weight);
-          }
-          if (usage.micros() >= SLOW_MICROS) {
+          long micros = source.micros();
+          count(caller, subject, 1, bytes.applyAsLong(result), micros);
+          if (micros >= SLOW_MICROS) {
             slow(source, request, prefix, "It waited for the answers of the nodes.");
           }
         });
+  }
+
+  /// The name under which requests for a prefix are ranked.
+  static String underPrefix(String prefix) {
+    return prefix + "*";
+  }
+
+  /// Begins a request that may end without any operation, because it is refused or needs none. Run
+  /// the result when it ends: that counts it, unless something else was counted for its caller
+  /// meanwhile. A stream or a long wait counts as no longer than a slow request.
+  ///
+  /// @param subject gives its key, or else the name of the request
+  public Runnable begin(Caller caller, Supplier<String> subject) {
+    int before = caller.counted.get();
+    long beganNanos = System.nanoTime();
+    return () -> {
+      if (caller.counted.get() == before) {
+        long micros = (System.nanoTime() - beganNanos) / 1_000;
+        count(caller, subject.get(), 1, 0, Math.min(micros, SLOW_MICROS));
+      }
+    };
+  }
+
+  /// Counts load for a caller and a subject.
+  void count(Caller caller, String subject, int requests, long bytes, long micros) {
+    caller.counted.incrementAndGet();
+    int weight = weightOf(bytes, micros);
+    if (weight > 0 && !caller.isWarmUp()) {
+      meter.count(
+          new Usage(caller.nameAndHost(), requests, bytes, micros), List.of(subject), weight);
+    }
   }
 
   private void count(
@@ -99,6 +133,7 @@ public final class TrafficRecorder {
     if (source.caller().isWarmUp()) {
       return;
     }
+    source.caller().counted.incrementAndGet();
     if (outcome instanceof Outcome.NotDone(Outcome.Reason.Overloaded _)) {
       overloads.count(source.client());
     }
@@ -111,7 +146,7 @@ public final class TrafficRecorder {
               : List.of(request.operation().key());
       meter.count(
           new Usage(source.caller().nameAndHost(), commands, bytes, micros),
-          keys.stream().filter(key -> !HiddenKeys.contains(key)).toList(),
+          keys.stream().filter(key -> !HiddenKeys.contains(key)).map(Key::text).toList(),
           weight);
     }
   }

@@ -2,7 +2,6 @@ package io.trefoil.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.report.NodeTraffic;
 import io.trefoil.core.model.report.NodeTraffic.Incident;
 import io.trefoil.core.model.report.NodeTraffic.Usage;
@@ -99,8 +98,7 @@ class TrafficMeterTest {
     int weight = meter.sample();
     if (weight > 0) {
       samples++;
-      meter.count(
-          new Usage(client, 1, bytes, micros), Stream.of(keys).map(Key::new).toList(), weight);
+      meter.count(new Usage(client, 1, bytes, micros), Stream.of(keys).toList(), weight);
     }
   }
 }

@@ -55,6 +55,11 @@ public class ProblemAnswers {
     http.put(KEY, key);
   }
 
+  /// The key or prefix that [#nameKey] has noted; empty text if there is none.
+  public static String keyOf(RoutingContext http) {
+    return http.get(KEY, "");
+  }
+
   /// Answers a request that has failed, and that the framework does not route to a resource.
   public void fail(RoutingContext http, Throwable failure) {
     send(http.response(), problemOf(http, failure));
@@ -104,8 +109,7 @@ public class ProblemAnswers {
           String request = http.method() + " " + ROUTE.matcher(http.path()).replaceFirst("$1");
           Callers.find(context)
               .ifPresent(
-                  caller ->
-                      service.traffic().refused(caller, request, context.get(KEY, ""), refusal));
+                  caller -> service.traffic().refused(caller, request, keyOf(context), refusal));
         }
         yield refusal.problem();
       }

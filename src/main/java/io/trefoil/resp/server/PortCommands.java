@@ -88,7 +88,10 @@ public final class PortCommands {
     }
     return switch (command.body()) {
       case PortCommand.Alone(var function, _) ->
-          Uni.createFrom().item(new CommandWork.Alone(() -> function.apply(session, words)));
+          Uni.createFrom()
+              .item(
+                  new CommandWork.Alone(
+                      () -> session.counted(command, () -> function.apply(session, words))));
       case PortCommand.Planned(var function) ->
           function.apply(session, words).map(plan -> CommandWork.of(session, plan));
     };

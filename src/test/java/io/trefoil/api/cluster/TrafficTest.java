@@ -86,6 +86,23 @@ class TrafficTest {
                     .body("key", equalTo(key)));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/watch?prefix=polled/&wait=30s, polled/*",
+    "/v1/kv?prefix=listed/,             listed/*",
+    "/v1/whoami,                        /v1/whoami",
+    "/v1/kv/refused?consistency=none,   refused"
+  })
+  void everyKindOfRequestCountsForWhatItAsksFor(String path, String name) {
+    await()
+        .atMost(WaitLimit.MAX_WAIT)
+        .untilAsserted(
+            () -> {
+              IntStream.range(0, 50).forEach(_ -> request().get(path));
+              traffic().body("keys.name", hasItem(name));
+            });
+  }
+
   @Test
   void aCountHasTheBytesOfKeysAndValues() {
     request().body("12345").put("/v1/kv/sized/a");
