@@ -27,33 +27,11 @@ paths:
     post:
       operationId: createValue
       tags: [Keys and values]
-      summary: Create a key, add to its number, or change its expiry
+      summary: Create a key
       description: |
-        Writes the value if the key has none. An existing value is not changed. With `add`, adds to the
-        whole number that is the key's value; no value counts as 0. The expiry stays, and `Trefoil-TTL`
-        counts only for a new key. With `expire`, changes only the expiry. These two take `If-Match`.
+        Writes the value if the key has none. An existing value is not changed. Without a body and with
+        the query parameters of `/v1/kv:add` or `/v1/kv:expire`, it does what these do.
       parameters:
-        - name: add
-          in: query
-          description: The whole number to add. There is no body then.
-          schema: {type: integer, format: int64}
-          x-sample: 1
-        - name: min
-          in: query
-          description: With `add`, the lowest sum that is allowed. A lower one is refused with 412.
-          schema: {type: integer, format: int64}
-          x-sample: 0
-        - name: max
-          in: query
-          description: With `add`, the highest sum that is allowed.
-          schema: {type: integer, format: int64}
-          x-sample: 100
-        - name: expire
-          in: query
-          description: How long the value lives from now on, as in `Trefoil-TTL`, or `never`. There is no body then.
-          schema: {type: string, pattern: '^([0-9]{1,11}(ms|s|m|h|d)|never)$'}
-          x-sample: 30s
-        - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Ack'
         - $ref: '#/components/parameters/TimeToLive'
@@ -429,6 +407,101 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/kv:add:
+    post:
+      operationId: addToValue
+      tags: [Keys and values]
+      summary: Add to a number
+      description: |
+        Adds to the whole number that is the key's value; no value counts as 0. The expiry stays, and
+        `Trefoil-TTL` counts only for a new key.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - name: add
+          in: query
+          required: true
+          description: The whole number to add.
+          schema: {type: integer, format: int64}
+          example: 1
+        - name: min
+          in: query
+          description: The lowest sum that is allowed. A lower one is refused with 412.
+          schema: {type: integer, format: int64}
+          x-sample: 0
+        - name: max
+          in: query
+          description: The highest sum that is allowed.
+          schema: {type: integer, format: int64}
+          x-sample: 100
+        - $ref: '#/components/parameters/TimeToLive'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Ack'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '200':
+          description: The number was added. The answer is the sum.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
+          content:
+            application/json:
+              schema: {type: integer, format: int64}
+              example: 43
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409':
+          description: The value is not a whole number, or the sum would have more than 64 bits.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example:
+                type: urn:trefoil:problem:not-a-number
+                title: The key's value is not a number
+                status: 409
+                detail: The key's value is not a whole decimal number of 64 bits. Nothing was changed.
+                outcome: refused
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+  /v1/kv:expire:
+    post:
+      operationId: expireValue
+      tags: [Keys and values]
+      summary: Change the expiry of a key
+      description: The value stays as it is, and gets a new ETag.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - name: expire
+          in: query
+          required: true
+          description: How long the value lives from now on, as in `Trefoil-TTL`, or `never`.
+          schema: {type: string, pattern: '^([0-9]{1,11}(ms|s|m|h|d)|never)$'}
+          example: 30s
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Ack'
+        - $ref: '#/components/parameters/Timeout'
+      responses:
+        '204':
+          description: The expiry was changed.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Trefoil-Acknowledgements: {$ref: '#/components/headers/Acknowledgements'}
+            Trefoil-Fencing-Token: {$ref: '#/components/headers/FencingToken'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/DiskFull'}
   /v1/kv:batch:
     post:
       operationId: runBatch
@@ -1232,6 +1305,13 @@ components:
         such a key as the query parameter `key`, as in `/v1/kv?key=a//b`.
       schema: {type: string, minLength: 1}
       example: greetings/en
+    KeyInQuery:
+      name: key
+      in: query
+      required: true
+      description: 1 to 512 bytes of UTF-8.
+      schema: {type: string, minLength: 1}
+      example: visits
     Consistency:
       name: consistency
       in: query
@@ -1891,7 +1971,7 @@ components:
         min: {type: integer, format: int64, description: 'With `add`, the lowest sum that is allowed.'}
         max: {type: integer, format: int64, description: 'With `add`, the highest sum that is allowed.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
-        ifMatch: {type: string, description: '`*`, or the version that the key must have.'}
+        ifMatch: {type: string, description: '`*`, or the version or ETag that the key must have.'}
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}
         idempotencyKey: {type: string, description: 'As the header `Idempotency-Key`.'}
     BatchOutcomes:

@@ -86,6 +86,11 @@ final class AnswerHeaders {
     String sent = response.headers().get(HttpHeaders.CONTENT_TYPE);
     if (sent != null && sent.startsWith(MediaType.SERVER_SENT_EVENTS)) {
       response.putHeader(UNBUFFERED, "no");
+      // Some clients take text without a charset for Latin-1. A value keeps its stored media type.
+      if (ApiEndpoint.of(target) != ApiEndpoint.KEYS) {
+        response.putHeader(
+            HttpHeaders.CONTENT_TYPE, MediaType.SERVER_SENT_EVENTS + "; charset=utf-8");
+      }
     }
   }
 

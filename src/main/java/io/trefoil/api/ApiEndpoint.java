@@ -22,6 +22,8 @@ import java.util.Optional;
 /// in `/*` includes all below.
 enum ApiEndpoint {
   KEYS(KeyValueRoute.ROOT + "/*", "GET, HEAD, POST, PUT, DELETE"),
+  ADD(KeyValueRoute.ADD_PATH, "POST"),
+  EXPIRE(KeyValueRoute.EXPIRE_PATH, "POST"),
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
   TRANSACTION(TransactionResource.ROOT, "POST", Need.of(Role.READER)),
   ANNOUNCE(AnnouncementResource.ROOT, "POST", Need.of(Role.WRITER)),

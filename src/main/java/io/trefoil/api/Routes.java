@@ -46,6 +46,10 @@ public class Routes {
             values.handle(http);
           }
         });
+    for (ApiEndpoint each : List.of(ApiEndpoint.ADD, ApiEndpoint.EXPIRE)) {
+      // In a plain path, a colon would begin the name of a parameter.
+      route(router.routeWithRegex(each.route), each, values::handle);
+    }
     route(router.route(ApiEndpoint.WATCH.route), ApiEndpoint.WATCH, watches::handle);
     for (String path : List.of(ConsolePage.ROOT + "/*", ConsolePage.ICON)) {
       route(router.route(path), ApiEndpoint.OTHER, console::handle);

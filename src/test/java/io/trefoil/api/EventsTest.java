@@ -59,7 +59,7 @@ class EventsTest {
       announcer.draining();
 
       HttpHeaders headers = reading.get(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS).headers();
-      assertEquals("text/event-stream", headers.firstValue("Content-Type").get());
+      assertEquals("text/event-stream; charset=utf-8", headers.firstValue("Content-Type").get());
       assertEquals("node-a", headers.firstValue("Trefoil-Coordinator").get());
       assertEquals("no", headers.firstValue("X-Accel-Buffering").get());
       List<JsonObject> events = announced();

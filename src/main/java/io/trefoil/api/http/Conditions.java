@@ -73,7 +73,7 @@ public final class Conditions {
   }
 
   private static EntityTags tags(MultiMap headers, AsciiString name) {
-    return EntityTags.parse(name.toString(), headers.getAll(name));
+    return EntityTags.parse("header " + name, headers.getAll(name));
   }
 
   private static void refuse(MultiMap headers, AsciiString name, String reason) {

@@ -28,10 +28,10 @@ public record EntityTags(boolean any, List<String> tags) {
 
   /// Reads a header.
   ///
-  /// @param header its name, for the error text
+  /// @param header what it is, for the error text, such as `header If-Match`
   /// @param lines its values, one for each time it is given
   /// @throws ProblemException if the header is malformed
-  static EntityTags parse(String header, List<String> lines) {
+  public static EntityTags parse(String header, List<String> lines) {
     String text = String.join(",", lines).strip();
     if (text.equals("*")) {
       return new EntityTags(true, List.of());
@@ -57,7 +57,7 @@ public record EntityTags(boolean any, List<String> tags) {
 
   /// The versions in the list. A tag that this store did not make becomes a version that no value
   /// has.
-  List<Version> versions() {
+  public List<Version> versions() {
     return tags.stream().map(EntityTags::versionOf).toList();
   }
 
@@ -86,7 +86,7 @@ public record EntityTags(boolean any, List<String> tags) {
 
   /// The version with this tag, which is written without quotes. If this store did not make it, it
   /// becomes a version that no value has.
-  public static Version versionOf(String tag) {
+  static Version versionOf(String tag) {
     if (tag.length() > MAX_LENGTH) {
       return OF_NO_WRITE;
     }
@@ -99,7 +99,7 @@ public record EntityTags(boolean any, List<String> tags) {
 
   private static ProblemException malformed(String header, String text) {
     return ProblemException.badRequest(
-        "The header "
+        "The "
             + header
             + " is '"
             + text

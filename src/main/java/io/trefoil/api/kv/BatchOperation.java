@@ -222,11 +222,13 @@ record BatchOperation(Request request) {
     };
   }
 
-  /// A version as the answers have it, or `*` for any.
+  /// A version as the answers have it, or what the header If-Match takes.
   private static Condition matching(String text) {
-    return text.equals("*")
-        ? new Condition.Present()
-        : new Condition.VersionIn(List.of(EntityTags.versionOf(text)));
+    EntityTags tags =
+        text.equals("*") || text.contains("\"")
+            ? EntityTags.parse("field " + IF_MATCH, List.of(text))
+            : new EntityTags(false, List.of(text));
+    return tags.any() ? new Condition.Present() : new Condition.VersionIn(tags.versions());
   }
 
   private static byte[] encoded(String text) {

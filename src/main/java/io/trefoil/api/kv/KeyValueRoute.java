@@ -27,6 +27,7 @@ import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -47,6 +48,13 @@ public class KeyValueRoute {
 
   /// The path before every key.
   public static final String ROOT = "/v1/kv";
+
+  /// `POST KEY?add=` under a path of its own. A generated client cannot call an operation both with
+  /// and without a body, and reads a number only from JSON.
+  public static final String ADD_PATH = ROOT + ":add";
+
+  /// The same for `POST KEY?expire=`.
+  public static final String EXPIRE_PATH = ROOT + ":expire";
 
   private static final String CONSISTENCY = "consistency";
   private static final List<String> READ_PARAMETERS = List.of(KeyEncoding.PARAMETER, CONSISTENCY);
@@ -94,6 +102,9 @@ public class KeyValueRoute {
         };
     RequestTarget target = RequestTarget.of(http);
     var parameters = QueryParameters.parse(target.query(), known);
+    if (!target.isUnder(ROOT) && List.of(ADD_PATH, EXPIRE_PATH).contains(target.path())) {
+      return postAtOwnPath(http, target.path().substring(ROOT.length() + 1), parameters);
+    }
     Key key = KeyEncoding.parse(target, ROOT, parameters);
     ProblemAnswers.nameKey(http, key.text());
     MultiMap headers = http.request().headers();
@@ -137,6 +148,24 @@ public class KeyValueRoute {
       return withoutBody(context, key, EXPIRE, () -> expire(headers, key, ttl.get()));
     }
     return put(context, key, Conditions.ofPost(headers));
+  }
+
+  /// @param name the query parameter that the path stands for
+  private Uni<Buffer> postAtOwnPath(RoutingContext http, String name, QueryParameters parameters) {
+    if (parameters.word(name).isEmpty()
+        || !parameters.values().containsKey(KeyEncoding.PARAMETER)) {
+      throw ProblemException.badRequest(
+          "This path needs the query parameters key and " + name + ".");
+    }
+    Key key = KeyEncoding.key(() -> parameters.get(KeyEncoding.PARAMETER).orElseThrow());
+    ProblemAnswers.nameKey(http, key.text());
+    return post(http, key, parameters)
+        .invoke(
+            sum -> {
+              if (sum.length() > 0) {
+                http.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+              }
+            });
   }
 
   /// Refuses a value that would not be stored.

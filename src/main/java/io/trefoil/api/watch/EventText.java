@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Writes watch events as server-sent events. Many watchers get the same events one after another,
 /// so the last text is kept.
@@ -18,6 +19,9 @@ final class EventText {
   /// A text of changes without values ends when it has more bytes. With values there are few
   /// changes already.
   private static final int MAX_BYTES = 4 << 20;
+
+  /// What JSON leaves unescaped, although Python's `splitlines` takes it for the end of a line.
+  private static final Pattern LINE_END = Pattern.compile("[\\x{85}\\x{2028}\\x{2029}]");
 
   private volatile Last last = new Last(null, new Part(Buffer.buffer(), 0));
 
@@ -70,7 +74,11 @@ final class EventText {
   }
 
   private static Buffer event(String name, JsonObject data, Optional<String> id) {
-    Buffer text = Buffer.buffer("event:" + name + "\ndata:" + data.encode() + "\n");
+    String json =
+        LINE_END
+            .matcher(data.encode())
+            .replaceAll(end -> "\\\\u%04X".formatted((int) end.group().charAt(0)));
+    Buffer text = Buffer.buffer("event:" + name + "\ndata:" + json + "\n");
     id.ifPresent(position -> text.appendString("id:" + position + "\n"));
     return text.appendString("\n");
   }

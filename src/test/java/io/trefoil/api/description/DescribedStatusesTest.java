@@ -98,6 +98,7 @@ class DescribedStatusesTest extends ApiTest {
     node.show(new KeysView(16, Optional.empty(), List.of(), Optional.empty()));
     boolean isPost = operation.method().equals("POST");
 
+    put("text", "no number");
     String tag = put("k", "1");
     RequestSpecification request = request().redirects().follow(false);
     String path =
@@ -109,6 +110,8 @@ class DescribedStatusesTest extends ApiTest {
     String query =
         switch (operation.path()) {
           case "/v1/watch" -> "?key=k&wait=1s";
+          case "/v1/kv:add" -> status == 409 ? "?key=text&add=1" : "?key=k&add=1";
+          case "/v1/kv:expire" -> status == 404 ? "?key=absent&expire=1h" : "?key=k&expire=1h";
           case "/v1/kv:announce" -> "?action=delete&prefix=k";
           case "/v1/kv/{key}" -> isPost ? queryOfPost(status) : "";
           default -> "";

@@ -50,6 +50,15 @@ class TransactionTest {
   }
 
   @Test
+  void theHeaderETagCanBeSentAsItCame() {
+    String tag = request().body("1").put("/v1/kv/" + folder + "a").header("ETag");
+    String put = "'PUT','key':'$a','value':'2','ifMatch':'" + tag.replace("\"", "\\\"") + "'";
+
+    run(request(), put).statusCode(200);
+    run(request(), put).statusCode(412);
+  }
+
+  @Test
   void failedOperationsAreNamedAndNothingIsWritten() {
     run(
             request(),

@@ -205,6 +205,21 @@ class WatchTest {
             () -> keysOfOneWatch("/v1/watch?prefix=large/&values=true&since=" + begin, 40) == 40);
   }
 
+  @Test
+  void aStreamNamesItsCharsetAndHasNoLineEndOfUnicode() throws IOException {
+    String begin = position("/v1/watch?key=unicode&wait=60s");
+    request().body("Å\u2028".getBytes(StandardCharsets.UTF_8)).put("/v1/kv/unicode");
+    String path = "/v1/watch?key=unicode&values=true&since=" + begin;
+    var watch = URI.create("http://localhost:" + RestAssured.port + path).toURL().openConnection();
+
+    assertEquals("text/event-stream; charset=utf-8", watch.getContentType());
+    try (var text =
+        new BufferedReader(new InputStreamReader(watch.getInputStream(), StandardCharsets.UTF_8))) {
+      String data = text.lines().filter(line -> line.contains("\"value\"")).findFirst().get();
+      assertTrue(data.contains("Å\\u2028"), data);
+    }
+  }
+
   /// How many different keys the first events of a watch have. On a busy machine this client may
   /// read too slowly, and then the watch ends early.
   private static long keysOfOneWatch(String path, int events) throws IOException {
