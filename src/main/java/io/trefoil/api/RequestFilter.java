@@ -210,7 +210,10 @@ public class RequestFilter {
         && healthPort.getAsInt() != http.request().connection().localAddress().port()) {
       ProblemAnswers.refuse(
           http.response(),
-          Problem.of(ProblemKind.NO_SUCH_PATH, "Metrics are served only at trefoil.health-port."));
+          Problem.of(
+              ProblemKind.NO_SUCH_PATH,
+              "Metrics are served only at port %d (trefoil.health-port)."
+                  .formatted(healthPort.getAsInt())));
     } else {
       scrapes
           .admit(ClientNetwork.of(http.request().remoteAddress()))

@@ -7,6 +7,7 @@ import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
@@ -170,6 +171,9 @@ public final class BenchCommand extends ResultCommand {
       console.print(
           "%d clients: %.0f operations/s, %d failed"
               .formatted(result.clients(), result.perSecond(), result.failures()));
+      result
+          .firstFailure()
+          .ifPresent(why -> console.print("  the first failure: " + OneLine.of(why)));
       print("reads", result.reads());
       print("writes", result.writes());
     }
@@ -188,7 +192,8 @@ public final class BenchCommand extends ResultCommand {
     ObjectNode json = document();
     json.put("clients", result.clients())
         .put("operationsPerSecond", result.perSecond())
-        .put("failed", result.failures());
+        .put("failed", result.failures())
+        .put("firstFailure", result.firstFailure().orElse(null));
     json.set("reads", Latencies.json(result.reads()));
     json.set("writes", Latencies.json(result.writes()));
     return json;

@@ -2,11 +2,13 @@ package io.trefoil.cli.bench;
 
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.core.model.Key;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ public final class BenchRun {
   private long measureFromNanos;
   private long endNanos;
   private long failures;
+  private Optional<String> firstFailure = Optional.empty();
   private long sent;
   private int open;
 
@@ -137,7 +140,8 @@ public final class BenchRun {
   private void endIfAnswered() {
     if (open == 0 && isOver()) {
       long nanos = clock.getAsLong() - measureFromNanos;
-      ended.complete(new BenchResult(plan.load().clients(), reads, writes, failures, nanos));
+      ended.complete(
+          new BenchResult(plan.load().clients(), reads, writes, failures, firstFailure, nanos));
     }
   }
 
@@ -150,20 +154,20 @@ public final class BenchRun {
     boolean read = !fills && random.nextInt(100) < plan.readPercent();
     Key key = new Key("bench/" + (fills ? sent : random.nextInt(plan.keys())));
     sent++;
-    Future<Boolean> answer = read ? store.read(endpoint, key) : store.write(endpoint, key, value);
-    return answer.otherwise(false).map(isDone -> count(read, dueNanos, isDone));
+    Future<Void> answer = read ? store.read(endpoint, key) : store.write(endpoint, key, value);
+    return answer.andThen(result -> count(read, dueNanos, result)).otherwiseEmpty();
   }
 
-  private Void count(boolean read, long dueNanos, boolean isDone) {
+  private void count(boolean read, long dueNanos, AsyncResult<Void> result) {
     if (dueNanos < measureFromNanos) {
-      return null;
+      return;
     }
-    if (isDone) {
+    if (result.succeeded()) {
       long micros = (clock.getAsLong() - dueNanos) / 1_000;
       (read ? reads : writes).recordValue(Math.min(MAX_MICROS, micros));
     } else {
       failures++;
+      firstFailure = firstFailure.or(() -> Optional.ofNullable(result.cause().getMessage()));
     }
-    return null;
   }
 }

@@ -49,26 +49,34 @@ final class TrefoilClient {
     return tls.trust().getTrustManagers()[0];
   }
 
-  /// Reads a key, and tells whether a node answered. That there is no value is an answer, too.
-  Future<Boolean> read(URI endpoint, Key key) {
+  /// Reads a key. That there is no value is an answer, too. A failure has its cause as its message.
+  Future<Void> read(URI endpoint, Key key) {
     return http.request(options(HttpMethod.GET, endpoint, key))
         .compose(request -> request.send())
-        .compose(TrefoilClient::status)
-        .map(status -> status / 100 == 2 || status == 404);
+        .compose(response -> check(response, response.statusCode() == 404));
   }
 
-  /// Writes a key without a condition, and tells whether it was done.
-  Future<Boolean> write(URI endpoint, Key key, Buffer value) {
+  /// Writes a key without a condition.
+  Future<Void> write(URI endpoint, Key key, Buffer value) {
     return http.request(options(HttpMethod.PUT, endpoint, key))
         .compose(request -> request.send(value))
-        .compose(TrefoilClient::status)
-        .map(status -> status / 100 == 2);
+        .compose(response -> check(response, false));
   }
 
-  /// The status of an answer; 0 if it is not from a node.
-  private static Future<Integer> status(HttpClientResponse response) {
-    boolean isFromNode = response.getHeader(Answer.COORDINATOR) != null;
-    return response.body().map(_ -> isFromNode ? response.statusCode() : 0);
+  private static Future<Void> check(HttpClientResponse response, boolean isExpected) {
+    int status = response.statusCode();
+    return response
+        .body()
+        .compose(
+            body -> {
+              if (response.getHeader(Answer.COORDINATOR) == null) {
+                return Future.failedFuture("status " + status + ", not from a Trefoil node");
+              }
+              return isExpected || status / 100 == 2
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(
+                      "status " + status + ": " + body.toJsonObject().getString("detail"));
+            });
   }
 
   private RequestOptions options(HttpMethod method, URI endpoint, Key key) {

@@ -36,6 +36,10 @@ abstract class LocalNodeCommand extends ResultCommand {
     ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
     String message = ControlPort.send(cluster, action, name);
     printResult(document().put("name", name).put("detail", message), message);
+    if (data == null) {
+      console.message(
+          "in the local cluster at " + cluster.endpoints() + "; --data names another one");
+    }
   }
 
   private CommandFailedException noCluster() {

@@ -76,6 +76,7 @@ class BenchCommandTest {
       assertEquals(3, captured.run("bench", "--json", "--fill", "--keys=50", endpoint));
     }
     assertEquals(49, json().path(0).path("writes").path("count").asInt());
+    assertEquals("status 503: No quorum.", json().path(0).path("firstFailure").asText());
   }
 
   @Test
