@@ -15,6 +15,7 @@ import io.trefoil.client.ListOptions;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -111,8 +112,7 @@ public final class ListCommand extends Subcommand {
       }
       throw e;
     } finally {
-      console.out().print(unprinted);
-      console.out().flush();
+      write(unprinted);
     }
   }
 
@@ -124,8 +124,16 @@ public final class ListCommand extends Subcommand {
   /// record. So `load` refuses the file even if this process is killed.
   private void printLine(String line) {
     int first = line.offsetByCodePoints(0, 1);
-    console.out().print(unprinted + line.substring(0, first));
+    write(unprinted + line.substring(0, first));
     unprinted = line.substring(first) + System.lineSeparator();
+  }
+
+  /// Writes all of a text or nothing, and nothing more after a failure.
+  private void write(String text) {
+    if (!console.isOutputClosed()) {
+      console.out().writeBytes(text.getBytes(StandardCharsets.UTF_8));
+      console.out().flush();
+    }
   }
 
   private String line(ListedKey key) {

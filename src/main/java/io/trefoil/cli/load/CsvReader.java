@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Reads CSV with a header (RFC 4180). A row becomes an object with a string for each column.
@@ -38,13 +39,14 @@ final class CsvReader extends DocumentReader {
     if (JSON.matcher(head).lookingAt()) {
       throw new IOException("the file begins like JSON; if it is, use --format json");
     }
-    parser = new CsvFactory().createParser(new InputStreamReader(in, StandardCharsets.ISO_8859_1));
+    parser =
+        new CsvFactory()
+            .createParser(new InputStreamReader(limited(in), StandardCharsets.ISO_8859_1));
     parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(layout.separator()));
     try {
       columns = nextRow();
     } catch (JsonProcessingException e) {
-      throw new IOException(
-          "the header is not CSV: %s; see --separator".formatted(e.getOriginalMessage()), e);
+      throw new IOException("the header is not CSV: %s; see --separator".formatted(reasonOf(e)), e);
     } catch (IllegalArgumentException e) {
       throw new IOException("the header cannot be read: " + e.getMessage(), e);
     }
@@ -53,8 +55,13 @@ final class CsvReader extends DocumentReader {
           "there is no column '%s' in the header %.300s%s"
               .formatted(layout.field(), OneLine.of(columns.toString()), advice()));
     }
-    if (new HashSet<>(columns).size() < columns.size()) {
-      throw new IOException("two columns have the same name, so one of them would be lost");
+    Set<String> names = new HashSet<>();
+    for (String name : columns) {
+      if (!names.add(name)) {
+        throw new IOException(
+            "two columns have the name '%s', so one would be lost; change the header"
+                .formatted(OneLine.of(name)));
+      }
     }
   }
 

@@ -3,7 +3,10 @@ package io.trefoil.cli.load;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.Value;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +17,16 @@ import java.util.Optional;
 /// whole document as JSON. A document with the key of an earlier one is malformed.
 abstract sealed class DocumentReader implements RecordSource permits CsvReader, JsonReader {
 
+  /// Far more than a value may have. Without a limit, one document could fill the memory.
+  private static final int MAX_DOCUMENT_BYTES = 2 * Value.MAX_BYTES;
+
   private final DocumentLayout layout;
   private final SeenKeys seen = new SeenKeys();
 
   /// The line on which the current document begins.
   long number;
+
+  private long documentBytes;
 
   DocumentReader(DocumentLayout layout) {
     this.layout = layout;
@@ -31,13 +39,14 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
 
   @Override
   public final Optional<RecordLine> next() throws IOException {
+    documentBytes = 0;
     try {
       Optional<JsonNode> document = nextDocument();
       return document.isEmpty() ? Optional.empty() : Optional.of(recordOf(document.get()));
     } catch (IllegalArgumentException e) {
       return Optional.of(new RecordLine.Malformed(number, String.valueOf(e.getMessage())));
     } catch (JsonProcessingException e) {
-      throw new IOException("from line %d on: %s".formatted(number, e.getOriginalMessage()), e);
+      throw new IOException(reasonOf(e), e);
     }
   }
 
@@ -57,6 +66,31 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
             Optional.of("application/json"),
             Optional.empty(),
             List.of());
+  }
+
+  /// The stream for [#nextDocument], which fails when one document is too large.
+  final InputStream limited(InputStream file) {
+    return new FilterInputStream(file) {
+      @Override
+      public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (documentBytes > MAX_DOCUMENT_BYTES) {
+          throw new IOException(
+              ("a row or document has more than %d MiB. In CSV, a closing quote may be missing. For an"
+                      + " array inside a document, use jq -c '.FIELD[]' FILE | trefoil load -")
+                  .formatted(MAX_DOCUMENT_BYTES >> 20));
+        }
+        int count = super.read(bytes, offset, length);
+        documentBytes += count;
+        return count;
+      }
+    };
+  }
+
+  /// Jackson's message, without its advice for programmers.
+  static String reasonOf(JsonProcessingException error) {
+    return error
+        .getOriginalMessage()
+        .replaceFirst("(?s)(: enable `| \\((start marker|for \\w+ starting) at).*", "");
   }
 
   /// Decodes text that was read as Latin-1, a character for each byte. That way a byte that is not

@@ -52,7 +52,7 @@ abstract sealed class JsonReader extends DocumentReader {
 
     Lines(InputStream in, DocumentLayout layout) {
       super(layout);
-      lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.ISO_8859_1));
+      lines = new BufferedReader(new InputStreamReader(limited(in), StandardCharsets.ISO_8859_1));
     }
 
     @Override
@@ -68,7 +68,7 @@ abstract sealed class JsonReader extends DocumentReader {
             : Optional.of(
                 JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(utf8(line)));
       } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException("the line is not JSON: " + e.getOriginalMessage(), e);
+        throw new IllegalArgumentException("the line is not JSON: " + reasonOf(e), e);
       }
     }
 
@@ -85,7 +85,7 @@ abstract sealed class JsonReader extends DocumentReader {
 
     Whole(InputStream in, DocumentLayout layout) throws IOException {
       super(layout);
-      parser = JSON.createParser(in);
+      parser = JSON.createParser(limited(in));
     }
 
     /// Documents that share a line get the numbers of the next lines, because a number identifies

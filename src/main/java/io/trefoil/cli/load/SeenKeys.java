@@ -83,7 +83,7 @@ final class SeenKeys implements AutoCloseable {
       ByteBuffer staying = ByteBuffer.allocate(BUCKET_BYTES);
       ByteBuffer moving = ByteBuffer.allocate(BUCKET_BYTES);
       for (int at = 0; at < BUCKET_BYTES; at += SLOT_BYTES) {
-        ((old.getLong(at) & buckets) == 0 ? staying : moving).put(old.array(), at, SLOT_BYTES);
+        ((old.getLong(at) & buckets) == 0 ? staying : moving).put(old.slice(at, SLOT_BYTES));
       }
       write(index, staying);
       write(index + buckets, moving);
@@ -94,7 +94,7 @@ final class SeenKeys implements AutoCloseable {
   private ByteBuffer read(long index) throws IOException {
     ByteBuffer bucket = ByteBuffer.allocate(BUCKET_BYTES);
     table.orElseThrow().read(bucket, index * BUCKET_BYTES);
-    return bucket;
+    return bucket.clear();
   }
 
   private void write(long index, ByteBuffer bucket) throws IOException {

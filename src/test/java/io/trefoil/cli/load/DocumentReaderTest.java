@@ -94,13 +94,22 @@ class DocumentReaderTest {
         "CSV  | {'id':1,'n':'a'} | --format json",
         "CSV  | id;name          | --separator ';'",
         "CSV  | id,id            | two columns",
-        "JSON | [{'id':1},       | from line 2 on",
-        "JSON | [{'id':1}        | from line 2 on",
+        "JSON | [{'id':1},       | end-of-input",
+        "JSON | [{'id':1}        | end-of-input",
         "CSV  | id,'name         | closing quote"
       })
   void aFileThatCannotBeReadSaysWhatWouldHelp(FileFormat format, String text, String advice) {
     var error = assertThrows(IOException.class, () -> read(format, "id", text));
     assertTrue(error.getMessage().contains(advice), error.getMessage());
+  }
+
+  @Test
+  void anArrayInsideADocumentIsNotReadIntoMemory() {
+    for (String space : List.of("", "\n")) {
+      String text = "{" + space + "'items':[" + "{'id':1},".repeat(300_000) + "{}]}";
+      var error = assertThrows(IOException.class, () -> read(FileFormat.JSON, "id", text));
+      assertTrue(error.getMessage().contains("jq -c"), error.getMessage());
+    }
   }
 
   @Test
