@@ -14,7 +14,7 @@ void main(String[] arguments) throws Exception {
   String key = "made/a b";
   String time = "60s";
 
-  keys.createValue(key, null, null, null, null, null, null, null, null, time, "first");
+  keys.createValue(key, null, null, null, time, "first");
   keys.putValue(key, null, null, null, null, "1h", time, "grün");
   IO.println("get: " + Files.readString(keys.getValue(key, null, null, time).toPath()));
 
@@ -30,6 +30,7 @@ void main(String[] arguments) throws Exception {
       "count: "
           + keys.listKeys("made/", null, "a", "z", true, null, null, null, null, true, time)
               .getCount());
+  IO.println("sum: " + keys.addToValue("counted", 2L, null, null, null, null, null, null, time));
   IO.println("watch: " + keys.watchKeys(key, null, null, null, time, null).getResumed());
   IO.println("cluster: " + new ClusterApi(client).getCluster().getMembers().getFirst().getName());
 

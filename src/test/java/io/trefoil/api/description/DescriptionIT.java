@@ -92,6 +92,7 @@ class DescriptionIT {
             "batch: 204 refused",
             "list: made/a b 5 [made/folder/]",
             "count: 2",
+            "sum: 2",
             "watch: false",
             "cluster: solo",
             "deleted: 404"),
@@ -119,13 +120,15 @@ class DescriptionIT {
               "deleteValue 204",
               "listKeys 200",
               "watchKeys 200",
+              "addToValue 200",
+              "expireValue 204",
               "runBatch 200",
               "runTransaction 200",
               "announce 204"),
           answers);
       assertEquals("hello", body(operations.nth(2)));
       assertTrue(body(operations.nth(5)).contains("\"ready\""));
-      assertTrue(body(operations.nth(7)).contains("bonjour"));
+      assertTrue(body(operations.nth(9)).contains("bonjour"));
     }
   }
 
