@@ -46,8 +46,8 @@ TARGETS = {
     "pipelines": [
         Target(f"{command}, pipelined (× as one)", "rate_ratio", least=0.7) for command in ("SET", "GET")],
     "volume --brief --keys 300000 --rounds 10 --warm-up 30": [
-        Target("reads of any key (× cached keys)", "rate_ratio", least=0.4),
-        Target("overwrites of any key (× cached keys)", "rate_ratio", least=0.5)],
+        Target("reads of any key (× cached keys)", "rate_ratio", least=0.7),
+        Target("overwrites of any key (× cached keys)", "rate_ratio", least=0.7)],
     "availability": [
         *restart("one node crashes", 90), *restart("rolling restart", 210),
         Target("all nodes crash", "failed_share", most=0.01), Target("all nodes crash", "down_seconds", most=60)],
