@@ -427,8 +427,8 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Counts the keys that begin with a prefix. The result is not a snapshot. A large count takes
-   * about a second for 100,000 keys, and may outlast the client's timeout while a node works on it.
+   * Counts the keys that begin with a prefix. The result is not a snapshot. A large count takes a
+   * second or two for 100,000 keys, and may outlast the client's timeout while a node works on it.
    *
    * @param prefix empty for all keys
    */

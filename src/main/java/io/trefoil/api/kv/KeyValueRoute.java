@@ -102,7 +102,7 @@ public class KeyValueRoute {
         };
     RequestTarget target = RequestTarget.of(http);
     var parameters = QueryParameters.parse(target.query(), known);
-    if (!target.isUnder(ROOT) && List.of(ADD_PATH, EXPIRE_PATH).contains(target.path())) {
+    if (target.path().equals(ADD_PATH) || target.path().equals(EXPIRE_PATH)) {
       return postAtOwnPath(http, target.path().substring(ROOT.length() + 1), parameters);
     }
     Key key = KeyEncoding.parse(target, ROOT, parameters);

@@ -138,9 +138,10 @@ public final class ExpirySweeper {
   }
 
   private IndexSweep sweepOf(long requestId) {
-    return requestId == VALUES.requestId()
-        ? values
-        : requestId == WATCHED.requestId() ? watched : remains;
+    if (requestId == VALUES.requestId()) {
+      return values;
+    }
+    return requestId == WATCHED.requestId() ? watched : remains;
   }
 
   /// Has an expired value replaced with a tombstone. That needs only a quorum, so it also happens
