@@ -152,8 +152,9 @@ public final class FakeStore implements AutoCloseable {
         answer(exchange, 200, ("{\"id\":\"" + clusterId + "\"}").getBytes(StandardCharsets.UTF_8));
         return;
       }
-      if (exchange.getRequestURI().getPath().equals("/v1/kv:announce")) {
-        // It uses up no answer, and is not among the requests.
+      if (Set.of("/v1/kv:announce", "/v1/cluster/routes")
+          .contains(exchange.getRequestURI().getPath())) {
+        // They use up no answer, and are not among the requests.
         answer(exchange, 204, new byte[0]);
         return;
       }

@@ -3,6 +3,7 @@ package io.trefoil.cli.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.BackupTarget;
+import io.trefoil.cli.backup.file.BackupWriter;
 import io.trefoil.cli.backup.file.Backups;
 import io.trefoil.cli.backup.file.RetentionPolicy;
 import io.trefoil.cli.client.EndpointOptions;
@@ -106,9 +107,11 @@ public final class BackupCommand extends ResultCommand {
     cluster.announce("backup", prefix);
     for (int attempt = 0; attempt < MAX_SNAPSHOTS; attempt++) {
       ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(prefix);
-      try (Progress progress =
-          Progress.of(console, "Saving", state.origin().partitions()).logged()) {
-        return new BackupRun(cluster, snapshot, clients, progress).run(target, state);
+      int partitions = state.origin().partitions();
+      try (Progress progress = Progress.of(console, "Saving", partitions).logged();
+          var writer = new BackupWriter(target, state.origin(), snapshot.time())) {
+        new SnapshotScan(cluster, snapshot, clients, progress).run(partitions, writer::add);
+        return writer.finish(prefix, state.epoch(), cluster.state().epoch());
       } catch (ClusterRecords.SnapshotGoneException _) {
         console.message(
             "the cluster no longer has the snapshot of "

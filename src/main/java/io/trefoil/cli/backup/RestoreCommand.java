@@ -143,6 +143,9 @@ public final class RestoreCommand extends ResultCommand {
   /// How many records of the backup are selected.
   private long selected;
 
+  /// The checksum of those records.
+  private final RecordsChecksum checksum = new RecordsChecksum();
+
   @Override
   protected void run() throws InterruptedException {
     checkOptions();
@@ -231,7 +234,10 @@ public final class RestoreCommand extends ResultCommand {
       backup.forEach(
           record -> {
             progress.step(1);
-            selected += selection.contains(record.key().text()) ? 1 : 0;
+            if (selection.contains(record.key().text())) {
+              selected++;
+              checksum.add(record);
+            }
             absent.remove(record.key().text());
           });
     } catch (IOException e) {
@@ -285,7 +291,7 @@ public final class RestoreCommand extends ResultCommand {
       }
       selection.prefixes().forEach(prefix -> cluster.announce("restore", prefix));
       write(run);
-      if ((verify || open) && !verify(run)) {
+      if ((verify || open) && !verify(run, isClosed)) {
         setExitCode(ExitCode.REFUSED.code());
       } else if (open) {
         open(cluster, backup.manifest().origin(), state.origin());
@@ -359,10 +365,16 @@ public final class RestoreCommand extends ResultCommand {
     }
   }
 
-  /// Whether all records are equal.
-  private boolean verify(RestoreRun run) throws IOException, InterruptedException {
-    LoadReport found = run.compare("Verifying", conflictPolicy, naming("missing", "different"));
-    long equal = found.count(RecordOutcome.DONE);
+  /// Whether all records are equal. Only a closed cluster can be expected to have the checksum of
+  /// the backup, because it has no other keys and no other writers.
+  private boolean verify(RestoreRun run, boolean isClosed)
+      throws IOException, InterruptedException {
+    long skipped = isClosed && checksum.count() > 0 ? run.skipIfEqual(checksum) : 0;
+    LoadReport found =
+        skipped == selected
+            ? new LoadReport()
+            : run.compare("Verifying", conflictPolicy, naming("missing", "different"));
+    long equal = skipped + found.count(RecordOutcome.DONE);
     long different = found.count(RecordOutcome.DIFFERENT);
     long missing = found.count(RecordOutcome.MISSING);
     report.add(

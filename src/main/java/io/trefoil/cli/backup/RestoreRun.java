@@ -37,8 +37,8 @@ final class RestoreRun {
   private final Backup backup;
   private final KeySelection selection;
   private final Trefoil store;
-  private final RecordPipeline.Settings settings;
   private final RecordSteps steps;
+  private RecordPipeline.Settings settings;
 
   /// @param console where the progress is shown
   /// @param clients the most simultaneous requests
@@ -54,11 +54,15 @@ final class RestoreRun {
     this.backup = backup;
     this.selection = selection;
     this.store = store;
+    Transport transport = store.unwrap(Transport.class);
     var throttle = new Throttle(clients, Transport.MAX_OPERATIONS);
     this.settings =
         new RecordPipeline.Settings(
-            throttle, entry -> selection.contains(entry.key().text()), false);
-    this.steps = new RecordSteps(store.unwrap(Transport.class), throttle, isClosed);
+            throttle,
+            transport::proposerOf,
+            entry -> selection.contains(entry.key().text()),
+            false);
+    this.steps = new RecordSteps(transport, throttle, isClosed);
   }
 
   /// Writes the records. With [ConflictPolicy#REFUSE], all keys are compared first.
@@ -88,6 +92,32 @@ final class RestoreRun {
         task,
         policy == ConflictPolicy.OVERWRITE ? steps.comparingExactly() : steps.comparing(),
         listener);
+  }
+
+  /// Compares the selected records that never expire with a snapshot, by their checksums. That
+  /// takes a quarter of the time of reading each key. If they are equal, later passes leave them
+  /// out. Otherwise a pass over all keys has to find the differences.
+  ///
+  /// @param expected the checksum of the selected records of the backup
+  /// @return how many records were found equal: all that the checksum covers, or none
+  long skipIfEqual(RecordsChecksum expected) throws IOException, InterruptedException {
+    var cluster = new ClusterRecords(store);
+    var found = new RecordsChecksum();
+    int partitions = cluster.state().origin().partitions();
+    ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(selection.prefix());
+    try (Progress progress = Progress.of(console, "Verifying", partitions).logged()) {
+      new SnapshotScan(cluster, snapshot, settings.throttle().maxRequests(), progress)
+          .run(partitions, found::add);
+    } catch (ClusterRecords.SnapshotGoneException _) {
+      return 0;
+    } finally {
+      cluster.free(snapshot.id());
+    }
+    if (!found.matches(expected)) {
+      return 0;
+    }
+    settings = settings.narrowed(entry -> entry.expires().isPresent());
+    return found.count();
   }
 
   /// The selected keys of the cluster that are not in the backup.

@@ -4,11 +4,16 @@ import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Collects the items of a bulk job into batches, and sends each batch on a thread of its own. A
 /// [Throttle] decides how large a batch is, and how many items are in flight. One thread adds the
 /// items, and waits while the cluster is behind.
+///
+/// A batch has only items with the same proposer, so that the node that gets it need not forward
+/// them. So items are not sent in the order in which they were added.
 ///
 /// @param <T> what becomes one operation, such as a record or a key
 public final class BulkJob<T> {
@@ -16,8 +21,14 @@ public final class BulkJob<T> {
   private final Throttle throttle;
   private final Sender<T> sender;
   private final Workers workers;
-  private List<T> batch = new ArrayList<>();
-  private long batchBytes;
+
+  /// The batches that are being filled, by the name of their proposer.
+  private final Map<String, Batch> batches = new LinkedHashMap<>();
+
+  private final class Batch {
+    final List<T> items = new ArrayList<>();
+    long bytes;
+  }
 
   /// Sends one batch, and handles its results. Many threads use it at the same time.
   ///
@@ -38,16 +49,18 @@ public final class BulkJob<T> {
     this.workers = new Workers(throttle.maxRequests());
   }
 
-  /// Adds an item, after sending the current batch if that is full.
+  /// Adds an item, after sending its batch if that is full.
   ///
+  /// @param proposer from [Transport#proposerOf]
   /// @param bytes the size of its value. A batch has at most [Transport#MAX_BYTES]; a larger value
   ///   is a batch by itself
-  public void add(T item, int bytes) throws InterruptedException {
-    if (batch.size() >= throttle.batchSize() || batchBytes + bytes > Transport.MAX_BYTES) {
-      flush();
+  public void add(T item, String proposer, int bytes) throws InterruptedException {
+    Batch batch = batches.computeIfAbsent(proposer, _ -> new Batch());
+    if (batch.items.size() >= throttle.batchSize() || batch.bytes + bytes > Transport.MAX_BYTES) {
+      send(batch);
     }
-    batch.add(item);
-    batchBytes += bytes;
+    batch.items.add(item);
+    batch.bytes += bytes;
   }
 
   /// Whether the sender has thrown an exception. No more batches are sent after that.
@@ -55,10 +68,12 @@ public final class BulkJob<T> {
     return workers.haveFailed();
   }
 
-  /// Sends the last batch, and waits until all batches have ended. Then it throws the first
+  /// Sends the last batches, and waits until all batches have ended. Then it throws the first
   /// exception of the sender, if there was one.
   public void finish() throws InterruptedException {
-    flush();
+    for (Batch batch : batches.values()) {
+      send(batch);
+    }
     try {
       workers.finish();
     } catch (IOException e) {
@@ -66,10 +81,10 @@ public final class BulkJob<T> {
     }
   }
 
-  private void flush() throws InterruptedException {
-    List<T> full = batch;
-    batch = new ArrayList<>();
-    batchBytes = 0;
+  private void send(Batch batch) throws InterruptedException {
+    List<T> full = List.copyOf(batch.items);
+    batch.items.clear();
+    batch.bytes = 0;
     if (!full.isEmpty()) {
       throttle.acquire(full.size());
       workers.submit(() -> sender.send(full), () -> throttle.release(full.size()));

@@ -127,8 +127,7 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if the nodes are in several clusters, or in another one by now
   public List<String> headersWithCluster() {
     try (Trefoil store = client()) {
-      HttpCall probe = HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
-      if (store.unwrap(Transport.class).send(probe) instanceof Answer.Failed(var problem)
+      if (store.unwrap(Transport.class).send(HttpCall.PROBE) instanceof Answer.Failed(var problem)
           && problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
         throw Failures.of(problem);
       }
@@ -274,14 +273,19 @@ public final class EndpointOptions {
     return builder().retryTimeout(Duration.ZERO).timeout(timeout().plus(nodeWaits)).build();
   }
 
-  /// A client for many requests, each of which is repeated for this long. The caller closes it.
+  /// A client for many requests, each of which is repeated for this long. It finds the other nodes,
+  /// as the client of an application does. The caller closes it.
   public Trefoil bulk(Duration retryTimeout) {
     return bulkBuilder(retryTimeout).build();
   }
 
   /// Begins such a client.
   public TrefoilBuilder bulkBuilder(Duration retryTimeout) {
-    return builder().bulk().retryTimeout(retryTimeout).timeout(timeout().plus(retryTimeout));
+    return builder()
+        .bulk()
+        .routing(true)
+        .retryTimeout(retryTimeout)
+        .timeout(timeout().plus(retryTimeout));
   }
 
   /// Sends one request.

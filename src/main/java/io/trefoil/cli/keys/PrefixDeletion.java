@@ -115,7 +115,8 @@ final class PrefixDeletion {
       BulkJob<String> batches = new BulkJob<>(throttle, batch -> delete(batch, progress));
       try {
         while (!batches.hasFailed() && keys.hasNext()) {
-          batches.add(keys.next(), 0);
+          String key = keys.next();
+          batches.add(key, store.unwrap(Transport.class).proposerOf(key), 0);
         }
       } finally {
         batches.finish();

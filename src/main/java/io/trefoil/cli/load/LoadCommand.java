@@ -352,8 +352,9 @@ public final class LoadCommand extends ResultCommand {
     Set<String> unused = new TreeSet<>(listed);
     Throttle throttle = new Throttle(clients, batch);
     Predicate<RecordLine.Entry> selected = entry -> isSelected(entry.key(), listed, unused);
-    var settings = new RecordPipeline.Settings(throttle, selected, lossy);
-    RecordSteps steps = new RecordSteps(client.unwrap(Transport.class), throttle, repeatUnknown);
+    Transport transport = client.unwrap(Transport.class);
+    var settings = new RecordPipeline.Settings(throttle, transport::proposerOf, selected, lossy);
+    RecordSteps steps = new RecordSteps(transport, throttle, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
     if (!verifyOnly) {
       RecordStep step = steps.overwriting(Optional.ofNullable(ttl));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// One pass over many records, such as writing them or verifying them.
 ///
@@ -34,13 +35,18 @@ public final class RecordPipeline {
   /// What all passes of one command have in common.
   ///
   /// @param throttle sets the size and the number of the groups. The step reports to the same one
+  /// @param proposers names the proposer of a key. The records of a group have the same one
   /// @param selected selects records, on the calling thread
   /// @param isLossy whether to accept a record with fields that this store has no place for
-  public record Settings(Throttle throttle, Predicate<RecordLine.Entry> selected, boolean isLossy) {
+  public record Settings(
+      Throttle throttle,
+      UnaryOperator<String> proposers,
+      Predicate<RecordLine.Entry> selected,
+      boolean isLossy) {
 
     /// The same settings for only those selected records that also pass this test.
-    Settings narrowed(Predicate<RecordLine.Entry> test) {
-      return new Settings(throttle, selected.and(test), isLossy);
+    public Settings narrowed(Predicate<RecordLine.Entry> test) {
+      return new Settings(throttle, proposers, selected.and(test), isLossy);
     }
   }
 
@@ -95,7 +101,8 @@ public final class RecordPipeline {
       switch (line.get()) {
         case RecordLine.Malformed malformed -> deliver(RecordResult.of(malformed));
         case RecordLine.Entry entry when !settings.selected().test(entry) -> {}
-        case RecordLine.Entry entry -> groups.add(entry, entry.value().length);
+        case RecordLine.Entry entry ->
+            groups.add(entry, settings.proposers().apply(entry.key().text()), entry.value().length);
       }
     }
   }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +27,8 @@ class CopyCommandsTest {
 
   private static final String SNAPSHOT = "0".repeat(32);
   private static final String PAGE = "/v1/snapshots/" + SNAPSHOT + "?prefix=&to=1&from=0";
+
+  private static final String LISTING = "/v1/kv?prefix=&limit=1000";
 
   private final TestConsole captured = new TestConsole();
   private FakeStore store;
@@ -105,6 +108,49 @@ class CopyCommandsTest {
     ForeignBackup.write(folder, "small", "key");
     store.failingOperations().put("GET key", Reply.problem(503, "quorum-unavailable", "none", "-"));
     assertEquals(3, restore("--verify", "--retry-timeout", "0"));
+  }
+
+  /// The snapshot has the first column, and a read of the key finds nothing.
+  @ParameterizedTest
+  @CsvSource({
+    "key text/plain AA==, 1 equal, 0 missing",
+    "key text/plain AQ==, 0 equal, 1 missing",
+    "key text/html AA==, 0 equal, 1 missing",
+    "other text/plain AA==, 0 equal, 1 missing"
+  })
+  void aClosedClusterIsReadKeyByKeyOnlyIfItsSnapshotDiffers(
+      String record, String equal, String missing) throws IOException {
+    ForeignBackup.write(folder, "small", "key");
+    closeWith(record);
+    store.failingOperations().put("GET key", Reply.problem(404, "not-found", "refused", "-"));
+
+    restore("--verify");
+
+    assertTrue(captured.out().contains(equal + ", 0 different, " + missing), captured.out());
+  }
+
+  @Test
+  void aValueThatExpiresIsReadAlthoughTheSnapshotIsEqual() throws IOException {
+    ForeignBackup.write(folder, "small", Map.of("key", 0L, "session", Long.MAX_VALUE / 1_000_000));
+    closeWith("key text/plain AA==");
+
+    assertEquals(1, restore("--open"), captured.err());
+
+    assertTrue(captured.out().contains("1 equal, 1 different"), captured.out());
+  }
+
+  /// @param record what the snapshot has: a key, a media type and a value in Base64
+  private void closeWith(String record) {
+    String open = view("00000000000000aa", 1);
+    answer(store, "/v1/cluster", open.replace("\"epoch", "\"state\": \"closed\", \"epoch"));
+    answer(store, LISTING, "{\"keys\": [], \"next\": null}");
+    answer(
+        store,
+        PAGE,
+        """
+        {"records": [{"key": "%s", "contentType": "%s", "base64": "%s"}], "next": null}
+        """
+            .formatted((Object[]) record.split(" ", -1)));
   }
 
   @Test

@@ -96,6 +96,24 @@ class RecordPipelineTest {
   }
 
   @Test
+  void theRecordsOfAGroupHaveOneProposer() throws IOException, InterruptedException {
+    List<String> groups = new ArrayList<>();
+    RecordStep step =
+        group -> {
+          groups.add(String.join(" ", group.stream().map(entry -> entry.key().text()).toList()));
+          return done(group);
+        };
+    var settings =
+        new RecordPipeline.Settings(
+            new Throttle(1, 2), key -> key.substring(0, 1), _ -> true, false);
+
+    new RecordPipeline(settings, step, progress, results::add)
+        .process(reader("a1\t\nb1\t\na2\t\na3\t\nb2\t\n"));
+
+    assertEquals(List.of("a1 a2", "a3", "b1 b2"), groups);
+  }
+
+  @Test
   void readingWaitsWhileAllWorkersAreBusy() throws IOException, InterruptedException {
     AtomicInteger read = new AtomicInteger();
     AtomicInteger ahead = new AtomicInteger();
@@ -122,7 +140,7 @@ class RecordPipelineTest {
       int clients, int groupSize, RecordStep step, Predicate<Key> selected) {
     var settings =
         new RecordPipeline.Settings(
-            new Throttle(clients, groupSize), entry -> selected.test(entry.key()), false);
+            new Throttle(clients, groupSize), _ -> "", entry -> selected.test(entry.key()), false);
     return new RecordPipeline(settings, step, progress, results::add);
   }
 

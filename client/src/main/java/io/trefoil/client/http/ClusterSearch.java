@@ -73,7 +73,7 @@ final class ClusterSearch {
         return result.join();
       }
     }
-    return Optional.of(ProblemReader.late(nodes.all.get(0).endpoint, Nodes.PROBE));
+    return Optional.of(ProblemReader.late(nodes.all.get(0).endpoint, HttpCall.PROBE));
   }
 
   private synchronized CompletableFuture<Optional<RequestProblem>> runningSearch() {
@@ -214,7 +214,7 @@ final class ClusterSearch {
   }
 
   private void probe(Node node, Map<Node, HttpReply> replies, CompletableFuture<Void> first) {
-    ask(node, Nodes.PROBE)
+    ask(node, HttpCall.PROBE)
         .ifPresent(
             reply -> {
               replies.put(node, reply);

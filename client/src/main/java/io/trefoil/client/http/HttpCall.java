@@ -25,6 +25,9 @@ public final class HttpCall {
   /** The header that makes the repetitions of a write one operation. */
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
+  /** Asks a node whether it is ready, and in which cluster it is. */
+  public static final HttpCall PROBE = of("OPTIONS", "/", new byte[0]).repeated(Repeat.READ);
+
   /**
    * Whether a request may be sent again after an attempt whose outcome is unknown. After an attempt
    * that certainly did nothing, every request may be retried.

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections and threads of one client, and the order in which it asks the nodes. */
 final class Nodes {
-  static final HttpCall PROBE =
-      HttpCall.of("OPTIONS", "/", new byte[0]).repeated(HttpCall.Repeat.READ);
   static final int PROBE_MILLIS = 3_000;
 
   /** A header that only the answers of nodes have. */
@@ -171,6 +169,12 @@ final class Nodes {
     }
     near.addAll(others);
     return near;
+  }
+
+  /** The name of a key's proposer; empty text if that is not known. */
+  String proposerOf(String key) {
+    Routes routes = discovery.routes();
+    return routes.areKnown() ? routes.proposerOf(key) : "";
   }
 
   /** Whether the routes say that one of the request's keys has no quorum. */
@@ -366,7 +370,7 @@ final class Nodes {
 
   private boolean isReady(Node node) throws IOException, InterruptedException {
     long begun = System.nanoTime();
-    HttpReply response = inquire(node, PROBE);
+    HttpReply response = inquire(node, HttpCall.PROBE);
     if (response.status() == 421 || node.isLearned() && !response.isSuccess()) {
       node.isUnready = true;
       node.suspect();

@@ -184,7 +184,16 @@ public final class Transport implements AutoCloseable {
    */
   public List<KeyResult> batch(
       List<ObjectNode> operations, boolean repeatsUnknown, Throttle throttle) {
-    return new Batch(operations, repeatsUnknown, failover(List.of(), Optional.of(throttle))).run();
+    Failover failover = failover(Batch.keysOf(operations), Optional.of(throttle));
+    return new Batch(operations, repeatsUnknown, failover).run();
+  }
+
+  /**
+   * The name of the node that orders the writes of a key; empty text if that is not known. A batch
+   * whose keys all have the same one is sent there, which saves the cluster a hop for each key.
+   */
+  public String proposerOf(String key) {
+    return nodes.proposerOf(key);
   }
 
   /**

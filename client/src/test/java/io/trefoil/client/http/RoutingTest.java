@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.client.NotDoneException;
+import io.trefoil.client.Operation;
 import io.trefoil.client.StandIn;
 import io.trefoil.client.StandIn.Reply;
 import io.trefoil.client.StandIns;
@@ -39,6 +40,22 @@ class RoutingTest extends StandIns {
     assertEquals(1, store.endpoints().size());
     a.close();
     assertEquals("b", read(store, FIRST));
+  }
+
+  @Test
+  void theBatchesOfABulkJobGoToTheirProposer() {
+    announce("0,1", a, b);
+    Trefoil store = client(a);
+    awaitAnswer("b", store, SECOND);
+    ofB = Reply.of(200, "{\"outcomes\": [{\"status\": 204}]}");
+    int before = b.seen.size();
+
+    for (int i = 0; i < 4; i++) {
+      var batch = List.of(Operation.delete(SECOND).json());
+      store.unwrap(Transport.class).batch(batch, true, new Throttle(1, 1));
+    }
+
+    assertEquals(before + 4, b.seen.size());
   }
 
   @Test

@@ -4,7 +4,9 @@ import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Writes a backup of a cluster that does not exist. Every value is one zero byte.
 public final class ForeignBackup {
@@ -29,13 +31,21 @@ public final class ForeignBackup {
   /// Writes a backup with one file for each key.
   public static Backup write(Path folder, String cluster, List<String> keys, long expiresAtMillis)
       throws IOException {
+    Map<String, Long> expiries = new LinkedHashMap<>();
+    keys.forEach(key -> expiries.put(key, expiresAtMillis));
+    return write(folder, cluster, expiries);
+  }
+
+  /// The same with an expiry for each key.
+  public static Backup write(Path folder, String cluster, Map<String, Long> expiries)
+      throws IOException {
     var origin = new SourceCluster(cluster, "00000000000000ff", 1, "");
     var target = new FolderTarget(folder);
     List<FileSummary> files = new ArrayList<>();
-    for (String key : keys) {
+    for (String key : expiries.keySet()) {
       var writer = new RecordsWriter(origin);
       writer.add(
-          new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiresAtMillis));
+          new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiries.get(key)));
       files.add(writer.store(target, "", files.size() + RecordsWriter.SUFFIX));
     }
     String at = "2026-11-23T00:00:00Z";
