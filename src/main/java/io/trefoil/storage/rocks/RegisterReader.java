@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ import org.rocksdb.WriteBatch;
 /// so that it is known after a restart. Any thread may use it.
 final class RegisterReader implements IndexScan.Source {
 
-  /// How many probes are left out after one has failed.
+  /// How many probes are left out after two in a row have failed.
   private static final int SKIPPED_PROBES = 8;
 
   /// A read of several registers leaves out the rest when it has so many bytes.
@@ -41,6 +42,7 @@ final class RegisterReader implements IndexScan.Source {
   private final DamageMark mark;
   private final RowCache cache;
   private final AtomicInteger skippedProbes = new AtomicInteger();
+  private final AtomicBoolean hasProbeFailed = new AtomicBoolean();
 
   /// The partitions that the node knows to be damaged.
   private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
@@ -120,16 +122,17 @@ final class RegisterReader implements IndexScan.Source {
   /// Asks RocksDB for what it knows without the disk. That is enough for nearly all new keys.
   ///
   /// In a store that is much larger than its memory, most probes fail, and the load then repeats
-  /// their work. So after a failure the next ones are left out.
+  /// their work. So after two failures in a row the next ones are left out. A single failure is
+  /// usually a false positive of a filter.
   private Optional<byte[]> probe(byte[] name) {
     if (skippedProbes.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
       return Optional.empty();
     }
     long stamp = cache.stamp();
     Optional<byte[]> row = database.getFromMemory(name);
-    if (row.isEmpty()) {
+    if (hasProbeFailed.getAndSet(row.isEmpty()) && row.isEmpty()) {
       skippedProbes.set(SKIPPED_PROBES);
-    } else if (row.get().length > 0) {
+    } else if (row.isPresent() && row.get().length > 0) {
       cache.fill(name, row.get(), stamp);
     }
     return row;

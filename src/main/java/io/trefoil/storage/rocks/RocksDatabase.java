@@ -82,6 +82,10 @@ public final class RocksDatabase implements AutoCloseable {
   /// Reading [#MAX_LOG_BYTES] of log takes seconds, so this is ample.
   private static final Duration MAX_OPEN_TIME = Duration.ofMinutes(2);
 
+  /// A new table goes to the disk in parts of this size. Otherwise it would go all at once, and a
+  /// sync of the log would wait behind it.
+  private static final long BYTES_PER_SYNC = 1L << 20;
+
   /// The [ManifestChecksum] reads the whole file, so RocksDB begins a new one early.
   private static final long MAX_MANIFEST_BYTES = 4L << 20;
 
@@ -528,6 +532,7 @@ public final class RocksDatabase implements AutoCloseable {
         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
         .setMaxTotalWalSize(MAX_LOG_BYTES)
         .setMaxBackgroundJobs(2)
+        .setBytesPerSync(BYTES_PER_SYNC)
         .setMaxOpenFiles(FileDescriptors.ofThisProcess().forTables())
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(4)
