@@ -143,7 +143,7 @@ class Trefoil(Cluster):
                 "-Xlog:aot=off,cds=off", *java_options, "-jar", self.path]
 
     def command(self, n):
-        seeds = ",".join(f"{self.advertised_host}:{self.peer_port + seed}" for seed in range(3))
+        seeds = ",".join(f"{self.advertised_host}:{self.peer_port + seed}" for seed in range(min(3, self.size)))
         return [*self.launcher(option for option in self.options if option.startswith("-X")), "serve",
                 f"-Dtrefoil.node.name=n{n}", "-Dtrefoil.node.data-dir=data", f"-Dtrefoil.cluster.seeds={seeds}",
                 f"-Dtrefoil.peer.host={self.peer_host}", f"-Dtrefoil.peer.port={self.peer_port + n}",

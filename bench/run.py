@@ -32,7 +32,8 @@ PARTS = {part.__name__: part
          for part in (speed, clients, retries, features, ycsb, volume, sizing, redis, pipelines, growth, distance, heal, restart,
                       availability, overload)}
 PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
-                 "volume": {"keys": 500_000}, "sizing": {"keys": 10_000_000}, "ycsb": {"rounds": 3, "seconds": 20},
+                 "volume": {"keys": 500_000}, "sizing": {"keys": 10_000_000, "rounds": 10, "warm_up": 30},
+                , "ycsb": {"rounds": 3, "seconds": 20},
                  "availability": {"keys": 50_000, "quotas": [0.5], "warm_up": 30},
                  "clients": {"keys": 3000, "rounds": 10, "warm_up": 120}, "retries": {"rounds": 15, "warm_up": 180},
                  "features": {"keys": 20_000, "warm_up": 45},
@@ -74,10 +75,10 @@ def parse():
     add("--keys", type=positive, default=100_000,
         help="the number of keys; clients, growth, distance: 3,000; features, pipelines: 20,000; overload: 10,000; volume: 500,000; sizing: 10,000,000; retries: of the last row")
     add("--rounds", type=positive, default=20,
-        help="trials of each store for each row; retries: 15; clients, pipelines: 10; growth: 8; heal, restart: 6; ycsb, distance: 3")
+        help="trials of each store for each row; retries: 15; clients, pipelines, sizing: 10; growth: 8; heal, restart: 6; ycsb, distance: 3")
     add("--seconds", type=positive, default=1, help="the length of a trial; growth, distance: 2; overload: 10; ycsb: 20")
     add("--warm-up", type=positive, default=60,
-        help="seconds of load for a cluster in Java; most parts give others a sixth. growth: 30; features: 45; clients: 120; retries: 180")
+        help="seconds of load for a cluster in Java; most parts give others a sixth. growth, sizing: 30; features: 45; clients: 120; retries: 180")
     add("--cells", nargs="+", choices=CELLS, default=CELLS, metavar="CELL", help="speed: only these rows")
     add("--no-etcd", action="store_true", help="leaves etcd out; in speed, clients, ycsb and volume, ratios are then to the first build")
     add("--brief", action="store_true", help="clients, features, volume: only the rows that check.py needs")

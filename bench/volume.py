@@ -9,8 +9,9 @@ from contextlib import ExitStack
 from clusters import PORTS, Etcd, Trefoil, program
 from load import Load, alternate, send, trial, warm_up
 from recovery import duration
-from sizing import MAX_COPY_SECONDS, VALUE_BYTES, replace
+from sizing import VALUE_BYTES
 
+MAX_COPY_SECONDS = 4 * 3600
 CACHED = Load(2000, value_bytes=VALUE_BYTES)
 
 
@@ -27,7 +28,11 @@ class LargeTrefoil(Trefoil):
         self.run("backup", self.folder / "backup")
 
     def replace(self):
-        replace(self, 2)
+        """A node with an empty disk is ready when it has copied its whole share."""
+        self.stop(only=[2])
+        shutil.rmtree(self.folder / "n2")
+        self.launch()
+        self.wait("complete", lambda: self.is_ready(2), MAX_COPY_SECONDS)
 
     def restore(self):
         """Into a closed cluster, if the build has them."""
