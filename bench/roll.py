@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """Upgrades three nodes from a release to this checkout under load, one by one. While the cluster's version is held, one
-node goes back. After the version has risen, nodes of the release must be refused. No request may fail."""
+node goes back. After the version has risen, nodes of the release must be refused. No request may fail.
+A checkout runs its native executable if that is built, and otherwise its jar."""
 
 import argparse
 import re
+import secrets
 import signal
 import subprocess
 import sys
@@ -112,6 +114,7 @@ def require_refusals(cluster, old):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit", help="the earlier build: a commit, or the folder of a checkout")
+    parser.add_argument("--keys", type=int, default=1000, help="values of 1 kB that the release stores first; they are compared at the end")
     parser.add_argument("--port", type=int, default=18400, help="the first of 30 ports")
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
@@ -121,6 +124,10 @@ def main():
             subprocess.run([checkout / "trefoil", "--version"], check=True)  # This builds it.
         with Trefoil("roll", options.port, [old], resp=True) as cluster:
             start(cluster, old)
+            records = cluster.folder / "records.tsv"
+            with records.open("w") as file:
+                file.writelines(f"stored:{number}\t{secrets.token_urlsafe(750)}\n" for number in range(options.keys))
+            cluster.run("load", records)
             earlier = get(cluster.port, "/v1/cluster")["members"][0]["protocolVersion"]
             with RollClients(cluster) as clients:
                 time.sleep(30)  # The founders of a cluster are ready before they are warm.
@@ -139,6 +146,9 @@ def main():
                     require_refusals(cluster, old)
             clients.expect(clients.counts["locks held"], "no lock was taken")
             clients.verdict()
+            cluster.path, cluster.size = TOP, 3
+            cluster.run("load", "--verify-only", records)
+            print(f"all {options.keys:,} stored values are unchanged")
 
 
 if __name__ == "__main__":
