@@ -370,15 +370,18 @@ public final class RestoreCommand extends ResultCommand {
   private boolean verify(RestoreRun run, boolean isClosed)
       throws IOException, InterruptedException {
     long skipped = isClosed && checksum.count() > 0 ? run.skipIfEqual(checksum) : 0;
+    String task = skipped == 0 ? "Verifying" : "Verifying values that expire";
     LoadReport found =
         skipped == selected
             ? new LoadReport()
-            : run.compare("Verifying", conflictPolicy, naming("missing", "different"));
+            : run.compare(task, conflictPolicy, naming("missing", "different"));
     long equal = skipped + found.count(RecordOutcome.DONE);
     long different = found.count(RecordOutcome.DIFFERENT);
     long missing = found.count(RecordOutcome.MISSING);
+    long expired = found.count(RecordOutcome.SKIPPED);
     report.add(
-        "%,d equal, %,d different, %,d missing".formatted(equal, different, missing),
+        "%,d equal, %,d different, %,d missing".formatted(equal, different, missing)
+            + (expired == 0 ? "" : ", %,d have expired by now or are locks".formatted(expired)),
         json -> json.put("equal", equal).put("different", different).put("missing", missing));
     if (different > 0 && conflictPolicy == ConflictPolicy.KEEP) {
       console.message(

@@ -105,7 +105,7 @@ final class RestoreRun {
     var found = new RecordsChecksum();
     int partitions = cluster.state().origin().partitions();
     ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(selection.prefix());
-    try (Progress progress = Progress.of(console, "Verifying", partitions).logged()) {
+    try (Progress progress = Progress.of(console, "Verifying partitions", partitions).logged()) {
       new SnapshotScan(cluster, snapshot, settings.throttle().maxRequests(), progress)
           .run(partitions, found::add);
     } catch (ClusterRecords.SnapshotGoneException _) {

@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
         "Each line of the file is a key, a tab, and the value. What 'trefoil list --values'"
             + " prints can be read too. --format reads CSV, JSON documents, and exports of Consul and etcd."
             + " The file may be compressed with gzip."
-            + " Each request has many records; the requests are spread over the given nodes. A"
+            + " Each request has many records; it goes to their node, which need not be among the given ones. A"
             + " record that was not written is tried again at the next node. Malformed lines are"
             + " skipped, and reported with their numbers. The rate adapts to the cluster. To"
             + " continue an interrupted load of a file, run the command again.",

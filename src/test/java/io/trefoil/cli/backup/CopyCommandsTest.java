@@ -164,8 +164,9 @@ class CopyCommandsTest {
   @Test
   void aLockIsNotRestored() throws IOException {
     ForeignBackup.write(folder, "small", "locks/job", System.currentTimeMillis() + 3_600_000);
-    assertEquals(0, restore(), captured.err());
+    assertEquals(0, restore("--verify"), captured.err());
     assertTrue(captured.out().startsWith("0 records written"), captured.out());
+    assertTrue(captured.out().contains("0 missing, 1 have expired by now"), captured.out());
     assertTrue(captured.out().contains("1 had expired or were locks"), captured.out());
   }
 
