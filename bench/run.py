@@ -33,7 +33,7 @@ PARTS = {part.__name__: part
                       availability, overload)}
 PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
                  "volume": {"keys": 500_000}, "sizing": {"keys": 10_000_000, "rounds": 10, "warm_up": 30},
-                , "ycsb": {"rounds": 3, "seconds": 20},
+                 "ycsb": {"rounds": 3, "seconds": 20},
                  "availability": {"keys": 50_000, "quotas": [0.5], "warm_up": 30},
                  "clients": {"keys": 3000, "rounds": 10, "warm_up": 120}, "retries": {"rounds": 15, "warm_up": 180},
                  "features": {"keys": 20_000, "warm_up": 45},
