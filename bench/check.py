@@ -5,15 +5,17 @@ Needs root, to set CPU quotas, and a machine that does nothing else. docs/refere
 import argparse
 import json
 import math
+import os
 import signal
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
+from statistics import median
 from typing import NamedTuple
 
-from clusters import TOP
+from clusters import TOP, java
 
 
 class Target(NamedTuple):
@@ -30,9 +32,12 @@ def restart(row, seconds):
             Target(row, "seconds", most=seconds)]
 
 
-IMPORT = "import, 0.1 cores"
+IMPORT = "import, {tenth} cores"
 
-# The arguments of run.py, and the targets of that run.
+# The CPU time of yardstick() on the machine for which the quotas and the targets were chosen.
+REFERENCE_SECONDS = 1.8
+
+# The arguments of run.py, and the targets of that run. A quota is half or a tenth of a core of the reference machine.
 TARGETS = {
     "clients --brief --rounds 15 --warm-up 90": [
         Target("read, Java client (× bare)", "rate_ratio", least=0.65),
@@ -48,10 +53,10 @@ TARGETS = {
     "volume --brief --keys 300000 --rounds 10 --warm-up 30": [
         Target("reads of any key (× cached keys)", "rate_ratio", least=0.7),
         Target("overwrites of any key (× cached keys)", "rate_ratio", least=0.7)],
-    "availability": [
+    "availability --quotas {half}": [
         *restart("one node crashes", 90), *restart("rolling restart", 210),
         Target("all nodes crash", "failed_share", most=0.01), Target("all nodes crash", "down_seconds", most=60)],
-    "overload --cases import --quotas 0.1": [
+    "overload --cases import --quotas {tenth}": [
         Target(IMPORT, figure, most=0) for figure in ("failed", "bystander_failed", "liveness_failed")],
 }
 
@@ -66,6 +71,27 @@ def judge(target, figures):
     shortfall = max(target.least - value, value - target.most)
     verdict = "met" if shortfall <= 0 else "unclear" if shortfall <= 2 * error else "MISSED"
     return verdict == "MISSED", f"{verdict:7} {target.row}: {target.figure} {value:g}{f' ± {error:.2f}' if error else ''}, {bound}"
+
+
+def yardstick():
+    """The CPU seconds that this machine needs now for work that no build changes: Java starts, and compiles a class."""
+    def once(folder):
+        before = sum(os.times()[2:4])
+        subprocess.run([launcher, "-XX:+UseSerialGC", "-m", "jdk.compiler/com.sun.tools.javac.Main", "Work.java"], cwd=folder, check=True)
+        return sum(os.times()[2:4]) - before
+
+    launcher = java()
+    methods = "".join(f"Object m{n}() {{ return java.util.stream.Stream.of({n}).map(x -> x + 1).toList(); }}" for n in range(100))
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "Work.java").write_text(f"class Work {{ {methods} }}")
+        return median(once(folder) for _ in range(9))
+
+
+def quotas():
+    """A slower machine gets larger quotas, so that a node can do the same work in a second on any machine."""
+    ratio = yardstick() / REFERENCE_SECONDS
+    print(f"This machine needs {ratio:.2f} times the CPU time of the reference machine.", flush=True)
+    return {"half": round(0.5 * ratio, 3), "tenth": round(0.1 * ratio, 3)}
 
 
 def measure(arguments, build):
@@ -92,8 +118,10 @@ def main():
     began, verdicts = time.monotonic(), []
     for part in options.parts:
         print(f"{part}, after {(time.monotonic() - began) / 60:.0f} minutes", flush=True)
-        rows = measure(parts[part], options.build)
-        verdicts += [judge(target, rows.get(target.row, {})) for target in TARGETS[parts[part]]]
+        cores = quotas() if "--quotas" in parts[part] else {}
+        rows = measure(parts[part].format(**cores), options.build)
+        targets = (target._replace(row=target.row.format(**cores)) for target in TARGETS[parts[part]])
+        verdicts += [judge(target, rows.get(target.row, {})) for target in targets]
     missed = sum(is_missed for is_missed, _ in verdicts)
     print("", *(line for _, line in sorted(verdicts, key=lambda verdict: verdict[0])), sep="\n")
     print(f"{missed} of {len(verdicts)} targets are missed. That took {(time.monotonic() - began) / 60:.0f} minutes.")
