@@ -322,7 +322,8 @@ public final class RestoreCommand extends ResultCommand {
   private void preview(RestoreRun run) throws IOException, InterruptedException {
     String different =
         conflictPolicy == ConflictPolicy.OVERWRITE ? "change" : conflictPolicy.toString();
-    LoadReport found = run.compare("Comparing", conflictPolicy, naming("create", different));
+    LoadReport found =
+        run.compare("Comparing", _ -> true, conflictPolicy, naming("create", different));
     long surplus = 0;
     if (exact) {
       SurplusKeys listed = run.surplus(selected);
@@ -369,12 +370,16 @@ public final class RestoreCommand extends ResultCommand {
   /// the backup, because it has no other keys and no other writers.
   private boolean verify(RestoreRun run, boolean isClosed)
       throws IOException, InterruptedException {
-    long skipped = isClosed && checksum.count() > 0 ? run.skipIfEqual(checksum) : 0;
+    long skipped = isClosed && checksum.count() > 0 ? run.compareChecksums(checksum) : 0;
     String task = skipped == 0 ? "Verifying" : "Verifying values that expire";
     LoadReport found =
         skipped == selected
             ? new LoadReport()
-            : run.compare(task, conflictPolicy, naming("missing", "different"));
+            : run.compare(
+                task,
+                entry -> skipped == 0 || entry.expires().isPresent(),
+                conflictPolicy,
+                naming("missing", "different"));
     long equal = skipped + found.count(RecordOutcome.DONE);
     long different = found.count(RecordOutcome.DIFFERENT);
     long missing = found.count(RecordOutcome.MISSING);

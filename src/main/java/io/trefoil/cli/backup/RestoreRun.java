@@ -27,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// The passes of a restore. Each one sends records through a [RecordPipeline]. Unlike a load, a
@@ -38,7 +39,7 @@ final class RestoreRun {
   private final KeySelection selection;
   private final Trefoil store;
   private final RecordSteps steps;
-  private RecordPipeline.Settings settings;
+  private final RecordPipeline.Settings settings;
 
   /// @param console where the progress is shown
   /// @param clients the most simultaneous requests
@@ -70,7 +71,7 @@ final class RestoreRun {
   /// @return how many records were written (`DONE`), `KEPT` and `SKIPPED`
   LoadReport write(ConflictPolicy policy) throws IOException, InterruptedException {
     if (policy == ConflictPolicy.REFUSE) {
-      var _ = compare("Comparing", policy, RestoreRun::stopAtConflict);
+      var _ = compare("Comparing", _ -> true, policy, RestoreRun::stopAtConflict);
     }
     RecordStep step =
         switch (policy) {
@@ -78,29 +79,34 @@ final class RestoreRun {
           case KEEP -> steps.creating();
           case REFUSE -> this::createThenCompare;
         };
-    return read("Restoring", step, RestoreRun::stopAtConflict);
+    return read("Restoring", settings, step, RestoreRun::stopAtConflict);
   }
 
-  /// Reads every key from the cluster, and compares value and media type. If values are
-  /// overwritten, it also compares whether they expire.
+  /// Reads keys from the cluster, and compares value and media type. If values are overwritten, it
+  /// also compares whether they expire.
   ///
+  /// @param which chooses among the selected records
   /// @param listener takes each result, on many threads
   /// @return how many records are equal (`DONE`), `DIFFERENT` and `MISSING`
-  LoadReport compare(String task, ConflictPolicy policy, Consumer<RecordResult> listener)
+  LoadReport compare(
+      String task,
+      Predicate<RecordLine.Entry> which,
+      ConflictPolicy policy,
+      Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
     return read(
         task,
+        settings.narrowed(which),
         policy == ConflictPolicy.OVERWRITE ? steps.comparingExactly() : steps.comparing(),
         listener);
   }
 
   /// Compares the selected records that never expire with a snapshot, by their checksums. That
-  /// takes a quarter of the time of reading each key. If they are equal, later passes leave them
-  /// out. Otherwise a pass over all keys has to find the differences.
+  /// takes a quarter of the time of reading each key. It does not tell which keys differ.
   ///
   /// @param expected the checksum of the selected records of the backup
   /// @return how many records were found equal: all that the checksum covers, or none
-  long skipIfEqual(RecordsChecksum expected) throws IOException, InterruptedException {
+  long compareChecksums(RecordsChecksum expected) throws IOException, InterruptedException {
     var cluster = new ClusterRecords(store);
     var found = new RecordsChecksum();
     int partitions = cluster.state().origin().partitions();
@@ -113,11 +119,7 @@ final class RestoreRun {
     } finally {
       cluster.free(snapshot.id());
     }
-    if (!found.matches(expected)) {
-      return 0;
-    }
-    settings = settings.narrowed(entry -> entry.expires().isPresent());
-    return found.count();
+    return found.matches(expected) ? found.count() : 0;
   }
 
   /// The selected keys of the cluster that are not in the backup.
@@ -130,23 +132,28 @@ final class RestoreRun {
   /// Deletes keys, and returns how many.
   long delete(SurplusKeys keys) throws IOException, InterruptedException {
     try (Progress progress = Progress.of(console, "Deleting", -1).logged()) {
-      return process(keys, steps.deleting(), progress, _ -> progress.step(1)).count(DONE);
+      return process(keys, settings, steps.deleting(), progress, _ -> progress.step(1)).count(DONE);
     }
   }
 
-  private LoadReport read(String task, RecordStep step, Consumer<RecordResult> listener)
+  private LoadReport read(
+      String task, RecordPipeline.Settings pass, RecordStep step, Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
     try (Progress progress = Progress.ofBytes(console, task, backup.manifest().bytes()).logged();
         RecordSource records = new BackupSource(backup, progress::step)) {
-      return process(records, step, progress, listener);
+      return process(records, pass, step, progress, listener);
     }
   }
 
   private LoadReport process(
-      RecordSource records, RecordStep step, Progress progress, Consumer<RecordResult> listener)
+      RecordSource records,
+      RecordPipeline.Settings pass,
+      RecordStep step,
+      Progress progress,
+      Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
     Consumer<RecordResult> stopping = RestoreRun::stopAtFailure;
-    var pipeline = new RecordPipeline(settings, step, progress, stopping.andThen(listener));
+    var pipeline = new RecordPipeline(pass, step, progress, stopping.andThen(listener));
     pipeline.process(records);
     return pipeline.report();
   }
