@@ -130,7 +130,8 @@ final class RegisterReader implements IndexScan.Source {
     }
     long stamp = cache.stamp();
     Optional<byte[]> row = database.getFromMemory(name);
-    if (hasProbeFailed.getAndSet(row.isEmpty()) && row.isEmpty()) {
+    boolean hasFailedBefore = hasProbeFailed.getAndSet(row.isEmpty());
+    if (row.isEmpty() && hasFailedBefore) {
       skippedProbes.set(SKIPPED_PROBES);
     } else if (row.isPresent() && row.get().length > 0) {
       cache.fill(name, row.get(), stamp);
