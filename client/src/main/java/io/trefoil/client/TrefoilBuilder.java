@@ -155,9 +155,9 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * Tunes the client for large jobs such as imports. Requests are spread round-robin over all
-   * nodes. After a request has reached no node at all, later requests try each node only once,
-   * until a node answers again.
+   * Tunes the client for large jobs such as imports. Requests are spread over all nodes, even if
+   * the client does not know the routes. After a request has reached no node at all, later requests
+   * try each node only once, until a node answers again.
    */
   public TrefoilBuilder bulk() {
     isBulk = true;

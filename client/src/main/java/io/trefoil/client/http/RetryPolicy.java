@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * @param timeout the time for everything: connections, repetitions, and the last byte of the answer
  * @param retryTimeout for how long after the start new rounds may begin; zero for a single round
- * @param isBulk whether the requests are parts of one large job. They are then spread round-robin
- *     over the nodes. After a request has reached no node at all, later ones get a single round,
- *     until a node answers again
+ * @param isBulk whether the requests are parts of one large job. They are then spread over the
+ *     nodes even without routes. After a request has reached no node at all, later ones get a
+ *     single round, until a node answers again
  */
 public record RetryPolicy(Duration timeout, Duration retryTimeout, boolean isBulk) {
 
