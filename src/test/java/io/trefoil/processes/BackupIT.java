@@ -11,6 +11,7 @@ import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.backup.file.ForeignBackup;
 import io.trefoil.files.Folders;
+import io.trefoil.processes.cluster.ClusterObserver;
 import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.Retrying;
 import io.trefoil.processes.cluster.RunningCluster;
@@ -83,6 +84,8 @@ class BackupIT {
       assertEquals(1, run("restore", other, all, "--open"), captured.err());
       cluster.kill(2);
       cluster.restart(2);
+      // The other nodes may not have noticed the kill yet, so their view proves nothing.
+      new ClusterObserver(cluster::endpoints).awaitReady(2, true);
       cluster.type("await-stable --wait 600");
       assertClosed(cluster, 2);
 
