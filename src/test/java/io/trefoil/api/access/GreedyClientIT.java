@@ -117,9 +117,11 @@ class GreedyClientIT {
     attack(head + " ".repeat(MIB - 1), 60, false, "request-memory");
   }
 
+  /// Neighbouring reads pass the rate limit together or not at all. Without the PINGs between them,
+  /// that limit could stop the attack before it has used up any memory.
   @Test
   void theSameHoldsForTheRedisProtocol() throws Exception {
-    String reads = RawResp.encode("AUTH shop" + "; GET orders/large".repeat(40));
+    String reads = RawResp.encode("AUTH shop" + "; GET orders/large; PING".repeat(40));
     attack(reads, 60, trustingTheNode(), cluster.respPort(1), "answer-memory");
     String write = RawResp.encode("AUTH shop; SET orders/stalled " + "x".repeat(MIB));
     attack(write.substring(0, MIB), 60, trustingTheNode(), cluster.respPort(1), "request-memory");
