@@ -253,6 +253,8 @@ class BackupCommandTest {
     assertEquals(0, run("restore", saved.toString(), "--existing", "overwrite"), captured.err());
     assertStore("key\t3");
 
+    assertEquals(0, run("restore", older, "--list", "--json"));
+    assertEquals(1, json().path(0).path("records").asInt(), captured.out());
     assertEquals(2, run("backup", older));
     assertTrue(captured.err().contains("is itself a backup"), captured.err());
   }

@@ -48,6 +48,16 @@ public record Backups(BackupTarget target) {
       String name, SourceCluster origin, String prefix, Instant begun, long records, long bytes)
       implements Folder {
 
+    private static Finished of(String name, Manifest manifest) {
+      return new Finished(
+          name,
+          manifest.origin(),
+          manifest.prefix(),
+          Instant.parse(manifest.begun()),
+          manifest.records(),
+          manifest.bytes());
+    }
+
     private List<String> series() {
       return List.of(origin.clusterId(), prefix);
     }
@@ -66,15 +76,23 @@ public record Backups(BackupTarget target) {
   /// Checks that the target can be listed, and is not a backup itself. Otherwise `restore` would
   /// take that backup instead of the newest one.
   public void requireUsable() throws IOException {
-    if (target.list("").contains(Manifest.NAME)) {
+    if (isItselfABackup()) {
       throw new CommandFailedException(
           ExitCode.USAGE,
           target.address("") + " is itself a backup; name a place that can hold several");
     }
   }
 
-  /// All backups, in the order of their names. A backup that was renamed is among them.
+  private boolean isItselfABackup() throws IOException {
+    return target.list("").contains(Manifest.NAME);
+  }
+
+  /// All backups, in the order of their names. A backup that was renamed is among them. If the
+  /// target is itself a backup, that is the only one, and its name is `.`.
   public List<Folder> list() throws IOException {
+    if (isItselfABackup()) {
+      return List.of(Finished.of(".", open("").manifest()));
+    }
     List<Folder> folders = new ArrayList<>();
     for (String name : new TreeSet<>(target.list(""))) {
       read(name).ifPresent(folders::add);
@@ -88,15 +106,7 @@ public record Backups(BackupTarget target) {
     try {
       Optional<Manifest> manifest = Backup.in(target, name + "/").map(Backup::manifest);
       if (manifest.isPresent()) {
-        Manifest found = manifest.get();
-        return Optional.of(
-            new Finished(
-                name,
-                found.origin(),
-                found.prefix(),
-                Instant.parse(found.begun()),
-                found.records(),
-                found.bytes()));
+        return Optional.of(Finished.of(name, manifest.get()));
       }
       folder = new Unfinished(name);
     } catch (DamagedBackupException | NewerFormatException | AccessDeniedException e) {
@@ -112,7 +122,7 @@ public record Backups(BackupTarget target) {
   /// @param warnings is told of each newer backup that is not finished
   /// @throws CommandFailedException if there is none, or if the choice is not clear
   public Backup choose(boolean needsAllKeys, Consumer<String> warnings) throws IOException {
-    if (target.list("").contains(Manifest.NAME)) {
+    if (isItselfABackup()) {
       return open("");
     }
     List<Folder> folders = list();
