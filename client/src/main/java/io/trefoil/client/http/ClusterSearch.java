@@ -92,9 +92,11 @@ final class ClusterSearch {
           named.stream()
               .map(node -> node.endpoint + " is in " + idOf(replies, node))
               .collect(Collectors.joining(", "));
+      String advice = ". Stop the nodes that should not run, or leave their addresses out";
       return Optional.of(
           Problems.misdirected(
-              "the addresses belong to different clusters: " + each, named.get(0).endpoint));
+              "the addresses belong to different clusters: " + each + advice,
+              named.get(0).endpoint));
     }
     named.forEach(node -> binding.learn(idOf(replies, node), header(replies, node, REPLACES)));
     for (Node node : answered) {
