@@ -7,7 +7,7 @@ stage=$PWD/target/release/trefoil-$version
 
 rm -rf target/release
 mkdir -p "$stage"/{bin,share/systemd,share/completions}
-cp -R LICENSE NOTICE CHANGELOG.md compose.yaml "$stage"
+cp -R LICENSE NOTICE CHANGELOG.md SECURITY.md compose.yaml docs "$stage"
 cp src/main/release/README.md "$stage"
 cp src/main/resources/systemd/trefoil.service "$stage/share/systemd"
 [ ! -f target/sbom.json ] || cp target/sbom.json "$stage/share"

@@ -97,7 +97,7 @@ class ReleaseIT {
     String program = Programs.onPath("sha256sum").toString();
     String inside = Commands.run(folder.resolve(NAME), program, "-c", "SHA256SUMS");
     assertTrue(inside.contains("./bin/trefoil: OK") && inside.contains("trefoil.bash: OK"), inside);
-    assertTrue(inside.contains("sbom.json: OK"), inside);
+    assertTrue(inside.contains("sbom.json: OK") && inside.contains("upgrading.md: OK"), inside);
     Commands.run(TARGET, program, "-c", archive.orElseThrow() + ".sha256");
   }
 
