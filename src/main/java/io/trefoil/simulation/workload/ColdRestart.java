@@ -32,12 +32,17 @@ public final class ColdRestart implements Workload {
   private static final Duration WARM = Duration.ofSeconds(15);
   private static final Duration END = Duration.ofSeconds(25);
 
+  /// The clients go on until then if the node is not ready. While it was slow, it may have missed
+  /// so many answers to its probes that it considers itself isolated. Seven more probes refute
+  /// that, but at its worst health score they take up to 18 s.
+  private static final Duration LATEST_END = WARM.plusSeconds(20);
+
   private final boolean isCrash;
   private final List<Host> entrances = new ArrayList<>();
   private Clients clients;
   private Host restarted;
   private boolean hasReturned;
-  private boolean isDone;
+  private boolean isTimeOver;
   private int sent;
   private int slow;
 
@@ -68,7 +73,7 @@ public final class ColdRestart implements Workload {
             hasReturned = true;
           });
     }
-    users.after(END, () -> isDone = true);
+    users.after(END, () -> isTimeOver = true);
     send(world);
   }
 
@@ -90,7 +95,7 @@ public final class ColdRestart implements Workload {
         operation,
         _ -> slow += world.nanos() > due ? 1 : 0);
     sent++;
-    if (!isDone) {
+    if (!isDone()) {
       clients.after(
           Duration.ofSeconds(1).dividedBy((long) RATE_PER_NODE * world.hosts().size()),
           () -> send(world));
@@ -99,12 +104,12 @@ public final class ColdRestart implements Workload {
 
   @Override
   public Duration minDuration() {
-    return END;
+    return LATEST_END;
   }
 
   @Override
   public boolean isDone() {
-    return isDone;
+    return isTimeOver && entrances.contains(restarted);
   }
 
   @Override
@@ -114,7 +119,7 @@ public final class ColdRestart implements Workload {
 
   @Override
   public Optional<String> check() {
-    if (!isDone || !entrances.contains(restarted)) {
+    if (!isDone()) {
       return Optional.of(restarted + " has not become ready");
     }
     return slow * REQUESTS_PER_SLOW > sent
