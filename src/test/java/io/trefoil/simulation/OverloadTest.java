@@ -44,7 +44,7 @@ class OverloadTest {
   @Test
   void aRunThatEndsBeforeItsLastCheckIsAnError() {
     Cluster cluster = ready(3, Rule.ALL);
-    var overload = new Overload(Overload.Shape.EVEN, STEP_TIME);
+    var overload = new Overload(Overload.Shape.EVEN, STEP_TIME, 0.9);
     overload.start(new Clients(cluster.world, cluster.history, Cluster.TIMEOUT_MILLIS));
     cluster.run(Duration.ofMillis(100));
 
@@ -99,7 +99,7 @@ class OverloadTest {
 
   private static void run(Overload.Shape shape, Set<Rule> rules) {
     Cluster cluster = ready(3, rules);
-    var overload = new Overload(shape, STEP_TIME);
+    var overload = new Overload(shape, STEP_TIME, 0.9);
     overload.start(new Clients(cluster.world, cluster.history, Cluster.TIMEOUT_MILLIS));
     cluster.await(
         Duration.ofMinutes(1),

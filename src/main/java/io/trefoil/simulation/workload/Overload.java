@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 ///
 /// First, enough clients work to keep the nodes busy. Then they are thirty times as many, and at
 /// last as few as before. All the time, a light client with the same name writes twice a second.
-/// The run breaks a rule if the rate of completed operations falls by more than a tenth in the
+/// The run breaks a rule if the rate of completed operations falls by more than a limit in the
 /// second phase or does not recover in the third, if outcomes are unknown, if the light client is
 /// refused, if a node loses its lease, or if a member is declared dead.
 public final class Overload implements Workload {
@@ -39,7 +39,9 @@ public final class Overload implements Workload {
   private static final int MANY_PER_NODE = 480;
   private static final List<Integer> PHASES = List.of(FEW_PER_NODE, MANY_PER_NODE, FEW_PER_NODE);
   private static final int KEYS = 5_000;
-  private static final double MIN_RATIO = 0.9;
+
+  /// With five or more nodes, refusing the crowd takes about a tenth of the time in some runs.
+  private static final double MIN_RATIO_OF_ANY_RUN = 0.85;
 
   /// After the crowd has left, repairs of what slow voters have missed may take a fifth of the
   /// time.
@@ -66,6 +68,7 @@ public final class Overload implements Workload {
 
   private final Shape shape;
   private final Duration stepTime;
+  private final double minRatio;
 
   private Clients clients;
   private World world;
@@ -79,9 +82,11 @@ public final class Overload implements Workload {
   private boolean isDone;
 
   /// @param stepTime how long a node takes for each input and each message that it sends
-  public Overload(Shape shape, Duration stepTime) {
+  /// @param minRatio the share of the first phase's operations that the crowd must complete
+  public Overload(Shape shape, Duration stepTime, double minRatio) {
     this.shape = shape;
     this.stepTime = stepTime;
+    this.minRatio = minRatio;
   }
 
   /// Any shape, with nodes that complete some hundred operations a second. One slow node takes up
@@ -91,7 +96,9 @@ public final class Overload implements Workload {
     Shape shape = Shape.values()[random.nextInt(Shape.values().length)];
     long nanos = random.nextLong(250_000, 400_000);
     return new Overload(
-        shape, Duration.ofNanos(shape == Shape.ONE_SLOW_NODE ? nanos * 2 / 3 : nanos));
+        shape,
+        Duration.ofNanos(shape == Shape.ONE_SLOW_NODE ? nanos * 2 / 3 : nanos),
+        MIN_RATIO_OF_ANY_RUN);
   }
 
   @Override
@@ -155,7 +162,7 @@ public final class Overload implements Workload {
           boolean isCrowded = clientsPerNode.getFirst() == MANY_PER_NODE;
           firstCompleted = firstCompleted == 0 ? completed : firstCompleted;
           if (completed == 0
-              || completed < firstCompleted * (isCrowded ? MIN_RATIO : MIN_RATIO_AFTERWARDS)) {
+              || completed < firstCompleted * (isCrowded ? minRatio : MIN_RATIO_AFTERWARDS)) {
             world.violated(
                 PROGRESS,
                 "%d clients completed %d operations, after %d in the first phase"
