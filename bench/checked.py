@@ -1,4 +1,4 @@
-"""Clients that use a cluster as an application would, and notice what it loses. For roll.py and soak.py."""
+"""Clients that use a cluster as an application would, and notice what it loses. For distance.py, roll.py and soak.py."""
 
 import http.client
 import itertools
@@ -12,6 +12,7 @@ from collections import Counter
 
 TIMEOUT = 50  # seconds; less than trefoil.idempotency-time
 ACCOUNTS = [f"accounts/{n}" for n in range(10)]
+COUNTED = ("counter", "hash", "kept/", "transfers/")  # New clients count from 0, so no key may have these prefixes.
 
 
 class Clients:

@@ -9,7 +9,7 @@ import subprocess
 import time
 from contextlib import ExitStack, contextmanager
 
-from checked import Clients
+from checked import COUNTED, Clients
 from clusters import PORTS, Etcd, Trefoil, program
 from load import Load, alternate, compiled, trial, warm_up
 from recovery import duration
@@ -80,8 +80,8 @@ def events(cluster):
 
     for event, run in {"a backup": backup, "a rolling restart": rolling_restart, "a node is killed for 10 s": kill,
                        "a fourth node joins": join}.items():
-        for key in "counter", "hash", "kept/":  # The clients count from 0.
-            cluster.run("delete", "--prefix", key)
+        for prefix in COUNTED:
+            cluster.run("delete", "--prefix", prefix)
         with Clients(cluster) as clients:
             time.sleep(1)
             seconds = duration(lambda: (run(), cluster.await_stable()))
