@@ -12,7 +12,8 @@ from collections import Counter
 
 TIMEOUT = 50  # seconds; less than trefoil.idempotency-time
 ACCOUNTS = [f"accounts/{n}" for n in range(10)]
-COUNTED = ("counter", "hash", "kept/", "transfers/")  # New clients count from 0, so no key may have these prefixes.
+# Clients count from 0. Delete the keys with these prefixes before a second Clients uses the same cluster.
+COUNTED = ("counter", "hash", "kept/", "transfers/")
 
 
 class Clients:
