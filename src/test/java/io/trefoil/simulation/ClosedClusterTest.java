@@ -97,7 +97,7 @@ class ClosedClusterTest {
 
   @Test
   void theCommandNeedsItsVersion() {
-    cluster.world.setRelease(cluster.world.host(2), Release.EARLIER);
+    cluster.world.setRelease(cluster.world.host(2), Release.FIRST);
     start();
     awaitAll(RestoreState.NONE);
 
@@ -109,7 +109,7 @@ class ClosedClusterTest {
   @Test
   void seedsThatCannotCloseTheClusterFoundNone() {
     cluster.world.setAwaitsRestore(cluster.world.host(1), true);
-    cluster.world.setRelease(cluster.world.host(2), Release.HOLDING);
+    cluster.world.setRelease(cluster.world.host(2), Release.FIRST);
     start();
     cluster.run(SOON);
     assertEquals(Optional.empty(), cluster.node(0).map());

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulation")
 class MixedReleasesTest {
 
-  private static final int OLD = ClusterVersion.OLDEST;
+  private static final int OLD = ClusterVersion.NEWEST - 1;
   private static final int NEW = ClusterVersion.NEWEST;
   private static final Key KEY = new Key("key");
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -81,7 +81,13 @@ class MixedReleasesTest {
     found(Seeds.any(), Rule.ALL, Release.THIS, Release.THIS, last);
 
     assertEquals(1, map(0).epoch());
-    assertEquals(last == Release.THIS ? NEW : OLD, map(0).version());
+    int allowed =
+        switch (last) {
+          case FIRST -> ClusterVersion.OLDEST;
+          case EARLIER, HOLDING -> OLD;
+          case THIS -> NEW;
+        };
+    assertEquals(allowed, map(0).version());
     cluster.assertClean();
   }
 

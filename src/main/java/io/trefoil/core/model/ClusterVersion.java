@@ -8,6 +8,7 @@ package io.trefoil.core.model;
 /// | --- | --- |
 /// | 12 | everything that release 84df5d27 has |
 /// | 13 | the version itself, and closed clusters, both in the cluster map |
+/// | 14 | every node votes only with a lease; the machines of members, in the cluster map |
 ///
 /// CONTRIBUTING.md says how to add a version, and when to remove one.
 public final class ClusterVersion {
@@ -16,7 +17,7 @@ public final class ClusterVersion {
   public static final int OLDEST = 12;
 
   /// The newest version that this build understands.
-  public static final int NEWEST = 13;
+  public static final int NEWEST = 14;
 
   private ClusterVersion() {}
 

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.node.Alarm;
@@ -12,7 +13,6 @@ import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
-import io.trefoil.simulation.world.Host.Release;
 import io.trefoil.simulation.world.Host.Status;
 import io.trefoil.simulation.world.ScheduledEvent.Completion;
 import io.trefoil.simulation.world.ScheduledEvent.Timer;
@@ -332,10 +332,10 @@ final class EventLoop {
     }
   }
 
-  /// The message as the receiver decodes it; empty if it drops it. All messages to the earlier
+  /// The message as the receiver decodes it; empty if it drops it. All messages to an earlier
   /// release go through the wire format, and a sample of the others.
   private Optional<Envelope> received(Host receiver, Envelope message) {
-    if (receiver.release != Release.EARLIER && ++unencoded < SAMPLED) {
+    if (receiver.release.understands == ClusterVersion.NEWEST && ++unencoded < SAMPLED) {
       return Optional.of(message);
     }
     unencoded = 0;

@@ -96,10 +96,12 @@ public final class Host {
 
   /// The release of Trefoil that runs on a host. All are today's code, with different limits.
   public enum Release {
-    /// The release before. It drops newer packets and fields, and refuses a newer disk.
-    EARLIER(ClusterVersion.OLDEST, ClusterVersion.OLDEST),
+    /// The first release, which knows only the oldest version.
+    FIRST(ClusterVersion.OLDEST, ClusterVersion.OLDEST),
+    /// The release before this one. It drops newer packets and fields, and refuses a newer disk.
+    EARLIER(ClusterVersion.NEWEST - 1, ClusterVersion.NEWEST - 1),
     /// This release, with the setting that holds the cluster's version.
-    HOLDING(ClusterVersion.NEWEST, ClusterVersion.OLDEST),
+    HOLDING(ClusterVersion.NEWEST, ClusterVersion.NEWEST - 1),
     /// This release.
     THIS(ClusterVersion.NEWEST, ClusterVersion.NEWEST);
 

@@ -5,7 +5,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.wire.packet.ClusterKeys;
 import io.trefoil.wire.packet.DecodedPacket;
@@ -24,13 +23,12 @@ import java.util.function.BiConsumer;
 /// Sends a message through the real wire format, as between nodes of different releases.
 ///
 /// Every packet gets what a later release might add: an unknown field in each part, and one message
-/// of an unknown kind. A node of the earlier release also loses the [#NEWER_FIELDS], as it would
-/// when it decodes the packet.
+/// of an unknown kind. A node of an earlier release also loses the [#NEWER_FIELDS] that it does not
+/// know, as it would when it decodes the packet.
 public final class VirtualWire {
 
-  /// The fields that the earlier release does not know, each with the cluster version that it
-  /// needs. A field that needs only the oldest version is one that older nodes may ignore.
-  public static final Map<String, Integer> NEWER_FIELDS = newerFields();
+  /// The fields that have been added since the oldest version.
+  public static final Map<String, NewerField> NEWER_FIELDS = newerFields();
 
   static final String UNDERSTOOD = "what a node says is understood";
   static final String ALLOWED = "a packet has only fields that its version allows";
@@ -58,20 +56,27 @@ public final class VirtualWire {
     this.violated = violated;
   }
 
-  private static Map<String, Integer> newerFields() {
-    Map<String, Integer> fields = new TreeMap<>();
-    fields.put("ClusterMap.version", 13);
-    fields.put("Advanced.version", 13);
-    fields.put("GenesisPromised.max_version", ClusterVersion.OLDEST);
-    fields.put("ClusterMap.restore_state", 13);
-    fields.put("Advanced.restore_state", 13);
-    fields.put("MapMessage.open", 13);
-    fields.put("Open.nonce", 13);
-    fields.put("Open.number", 13);
-    fields.put("Open.replaces", 13);
-    fields.put("RestoreState.phase", 13);
-    fields.put("RestoreState.replaces", 13);
-    fields.put("GenesisPromised.awaits_restore", ClusterVersion.OLDEST);
+  /// A field that older releases do not know.
+  ///
+  /// @param since a release knows the field if it understands this version
+  /// @param isOptional whether older nodes may ignore it. If not, only a packet of that version or
+  ///   a later one may have it
+  public record NewerField(int since, boolean isOptional) {}
+
+  private static Map<String, NewerField> newerFields() {
+    Map<String, NewerField> fields = new TreeMap<>();
+    fields.put("ClusterMap.version", new NewerField(13, false));
+    fields.put("Advanced.version", new NewerField(13, false));
+    fields.put("GenesisPromised.max_version", new NewerField(13, true));
+    fields.put("ClusterMap.restore_state", new NewerField(13, false));
+    fields.put("Advanced.restore_state", new NewerField(13, false));
+    fields.put("MapMessage.open", new NewerField(13, false));
+    fields.put("Open.nonce", new NewerField(13, false));
+    fields.put("Open.number", new NewerField(13, false));
+    fields.put("Open.replaces", new NewerField(13, false));
+    fields.put("RestoreState.phase", new NewerField(13, false));
+    fields.put("RestoreState.replaces", new NewerField(13, false));
+    fields.put("GenesisPromised.awaits_restore", new NewerField(13, true));
     return Collections.unmodifiableMap(fields);
   }
 
@@ -80,10 +85,10 @@ public final class VirtualWire {
     if (said.version() > receiver.understands) {
       return Optional.empty();
     }
-    var edit = new PacketEdit(receiver == Host.Release.EARLIER);
+    var edit = new PacketEdit(receiver.understands);
     byte[] bytes = edit.packet(PacketCodec.encode(said));
     DecodedPacket read = PacketCodec.decode(bytes, said.cluster(), packetOpener);
-    if (edit.dropped.stream().anyMatch(field -> NEWER_FIELDS.get(field) > said.version())) {
+    if (edit.dropped.stream().anyMatch(field -> !NEWER_FIELDS.get(field).isOptional())) {
       violated.accept(ALLOWED, edit.dropped + " in " + said);
     }
     if (read instanceof DecodedPacket.Packet(_, _, List<Envelope> envelopes, int skipped)) {
@@ -101,11 +106,11 @@ public final class VirtualWire {
   /// The changes to one packet.
   private final class PacketEdit {
 
-    private final boolean dropsNewerFields;
+    private final int understands;
     private final List<String> dropped = new ArrayList<>();
 
-    PacketEdit(boolean dropsNewerFields) {
-      this.dropsNewerFields = dropsNewerFields;
+    PacketEdit(int understands) {
+      this.understands = understands;
     }
 
     byte[] packet(byte[] packet) {
@@ -128,7 +133,8 @@ public final class VirtualWire {
               (number, field) -> {
                 FieldDescriptor known = type.findFieldByNumber(number);
                 String name = type.getName() + "." + known.getName();
-                if (dropsNewerFields && NEWER_FIELDS.containsKey(name)) {
+                if (NEWER_FIELDS.containsKey(name)
+                    && NEWER_FIELDS.get(name).since() > understands) {
                   dropped.add(name);
                 } else if (known.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
                   next.addField(number, messages(known.getMessageType(), field));

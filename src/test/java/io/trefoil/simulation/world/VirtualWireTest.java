@@ -69,7 +69,7 @@ class VirtualWireTest {
   void aNewerFieldInAnOlderPacketIsLostAndBreaksTheRule() {
     assertEquals(
         Optional.of(decided(ClusterVersion.OLDEST, NEWER_MAP.withVersion(ClusterVersion.OLDEST))),
-        wire.received(decided(ClusterVersion.OLDEST, NEWER_MAP), Release.EARLIER));
+        wire.received(decided(ClusterVersion.OLDEST, NEWER_MAP), Release.FIRST));
     assertEquals(List.of(VirtualWire.ALLOWED), violated);
   }
 
