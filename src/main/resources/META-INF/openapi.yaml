@@ -664,7 +664,7 @@ paths:
                       message: Each key has only 1 of 3 replicas; all keys are available.
                       reason: There are too few members.
                       advice: Start more nodes, until there are 3.
-                version: 13
+                version: 14
                 versionHeldBy: []
                 state: never-closed
                 replaces: null
@@ -683,6 +683,7 @@ paths:
                 waitingFor: []
                 outage: null
                 forcedEpoch: 0
+                secondsSinceForced: null
                 damaged: []
                 damagedAt: []
                 outdated: []
@@ -701,7 +702,7 @@ paths:
                     http: 10.0.0.1:8080
                     peer: 10.0.0.1:7400
                     zone: ''
-                    protocolVersion: 13
+                    protocolVersion: 14
                     replicas: 4096
                     keys: 120000
                     bytes: 25600000
@@ -1211,9 +1212,9 @@ paths:
       summary: Continue without the council's majority
       description: |
         The last resort when a majority of the council is permanently lost. Map changes that only the lost
-        members had accepted are lost, and so are writes that only evicted members had. The request is
-        refused unless that majority is dead, or has not answered for 10 s, and the request names exactly
-        the lost members. Do this once, at one node that has run for 10 s and reaches all remaining
+        members had accepted are lost, and so are writes that only they had. The request is refused
+        while that majority answers, and unless it names all lost members of the council. It waits until
+        they have been silent for 10 s. Do this once, at one node that reaches all remaining
         members. Every node logs, announces and counts it, and the cluster map records it.
       requestBody: {$ref: '#/components/requestBodies/GiveUp'}
       responses:
@@ -1538,7 +1539,7 @@ components:
             http: 10.0.0.2:8080
             peer: 10.0.0.2:7400
             zone: ''
-            protocolVersion: 13
+            protocolVersion: 14
             replicas: 2457
             keys: 120000
             bytes: 25600000
@@ -2003,7 +2004,7 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, version, versionHeldBy, state, replaces, stable, council, steward,
-        replication, outage, waitingFor, forcedEpoch, damaged, damagedAt, outdated, awaited, silent, starting, far,
+        replication, outage, waitingFor, forcedEpoch, secondsSinceForced, damaged, damagedAt, outdated, awaited, silent, starting, far,
         blocked, cloned, busiest, partitions, members, activities]
       properties:
         summary:
@@ -2050,14 +2051,18 @@ components:
         outage:
           description: The keys that wait for members that are away; null if none waits.
           type: [object, 'null']
-          required: [share, secondsLeft, commands, message]
+          required: [share, secondsLeft, emptied, commands, message]
           properties:
             share: {type: number, description: 'Their part of all keys, up to 1.'}
             secondsLeft:
               description: About how long until they go on without these members; null if they never do.
               type: [integer, 'null']
-            commands: {type: array, items: {type: string}, description: What ends the wait now.}
-            message: {type: string, description: 'All of this, with the risk of the commands.'}
+            emptied:
+              description: Names of those members under which a node runs without their data.
+              type: array
+              items: {type: string}
+            commands: {type: array, items: {type: string}, description: 'What ends the wait now, if their disks are lost.'}
+            message: {type: string, description: 'What waits and for how long, and what can be lost.'}
         waitingFor:
           description: Names of the members that unavailable partitions wait for.
           type: array
@@ -2065,6 +2070,10 @@ components:
         forcedEpoch:
           description: The epoch in which an operator last forced the council; 0 for never.
           type: integer
+          format: int64
+        secondsSinceForced:
+          description: How long ago the answering node saw a partition continue without its majority; null if not since its start.
+          type: [integer, 'null']
           format: int64
         damaged:
           description: |
@@ -2138,7 +2147,7 @@ components:
             moving: {type: integer, description: Their replicas are being replaced.}
             underReplicated: {type: integer, description: 'A replica is missing or incomplete.'}
             unavailable: {type: integer, description: A majority of the replicas is missing.}
-            forced: {type: integer, description: Rebuilt from a single survivor.}
+            forced: {type: integer, description: Have ever continued without their majority.}
         members:
           description: All known members, ordered by id.
           type: array
@@ -2285,8 +2294,8 @@ components:
         status:
           description: |
             Its status in the cluster map. active: it has its share of the ring. leaving: it is being
-            decommissioned. evicted: it was dead for so long that other members took its share. lost: it is
-            evicted, and is not expected to return with its disk. null: it is not in the map.
+            decommissioned. evicted: it was replaced, or dead for so long that other members took its share.
+            lost: it is evicted, and an operator has given its disk up. null: it is not in the map.
           type: [string, 'null']
           enum: [active, leaving, evicted, lost, null]
         state:

@@ -444,7 +444,9 @@ public class NodeFacade {
   ///
   /// @param givenUp all members of the council that are lost
   public Uni<CommandResult> forceCouncil(List<NodeId> givenUp) {
-    return command(number -> new Command.ForceCouncil(number, givenUp), GRACE_MILLIS);
+    return command(
+        number -> new Command.ForceCouncil(number, givenUp),
+        Command.ForceCouncil.SILENCE.toMillis() + GRACE_MILLIS);
   }
 
   private Uni<CommandResult> command(LongFunction<Command> command, long millis) {

@@ -76,6 +76,9 @@ public final class DataLossGuard {
   boolean permits(Fault fault) {
     return switch (fault) {
       case Fault.Wipe(int host) -> permitsLoss(host);
+      case Fault.Unmount(List<Integer> hosts) -> permitsLoss(hosts.getFirst());
+      case Fault.Remount(int host) ->
+          world.host(host).isUnmounted() && (!isMember(world.host(host)) || permitsLoss(host));
       case Fault.Restore(int host) -> isMissed(world.host(host)) && permitsLoss(host);
       case Fault.Twin(int host, int _) -> permitsLoss(host);
       case Fault.Clone(int host, int _) -> permitsLoss(host);
@@ -86,6 +89,28 @@ public final class DataLossGuard {
       }
       case Fault _ -> true;
     };
+  }
+
+  private boolean isMember(Host host) {
+    return newest(world.hosts().stream()).filter(map -> map.contains(host.id())).isPresent();
+  }
+
+  /// The hosts whose earlier disk no longer exists, while a forced partition waits for it.
+  List<Host> awaitedInVain() {
+    List<NodeId> disks = world.hosts().stream().map(Host::id).toList();
+    List<String> names =
+        newest(world.running().stream()).stream()
+            .flatMap(
+                map ->
+                    map.members().stream()
+                        .filter(member -> !disks.contains(member.id()))
+                        .filter(
+                            member ->
+                                map.replicaSets().stream()
+                                    .anyMatch(set -> set.isAbsent(member.id()))))
+            .map(MapMember::name)
+            .toList();
+    return world.hosts().stream().filter(host -> names.contains(host.name())).toList();
   }
 
   /// Whether every other member of the council knows that the last copy of a disk lacks something.

@@ -48,6 +48,8 @@ public enum Scenario {
   DEATHS(FaultMix.DEATHS, Scenario::longRegisters),
   /// The same, and disks are lost one after another.
   REPLACEMENTS(FaultMix.REPLACEMENTS, Scenario::longRegisters),
+  /// The same, and two machines at once start without their volumes, which return later.
+  UNMOUNTS(FaultMix.UNMOUNTS, Scenario::longRegisters),
   /// The same, and disks go back in time: a node's folder is replaced by an earlier copy.
   OLD_DISKS(FaultMix.OLD_DISKS, Scenario::longRegisters),
 
@@ -55,6 +57,9 @@ public enum Scenario {
   JOINS(FaultMix.JOINS, Scenario::longRegisters),
   /// The same, with splits that last until nodes are evicted.
   LONG_SPLITS(FaultMix.LONG_SPLITS, Scenario::longRegisters),
+  /// The same, but only some nodes let partitions go on with a survivor. Half of the clusters are
+  /// upgraded meanwhile.
+  MIXED_POLICIES(FaultMix.LONG_SPLITS, Scenario::longRegisters),
   /// Many keys are created, read, updated and deleted, each by one client, with the same splits.
   /// Partitions soon go on with a survivor. When the others return, every key must show the last
   /// result, also to its watchers.
@@ -194,7 +199,7 @@ public enum Scenario {
 
   /// Whether the cluster is founded by the earlier release, and upgraded during the run.
   boolean isUpgraded(RandomGenerator random) {
-    return this == UPGRADES || this == MAYHEM && random.nextBoolean();
+    return this == UPGRADES || (this == MAYHEM || this == MIXED_POLICIES) && random.nextBoolean();
   }
 
   /// The settings of its world.
@@ -211,7 +216,8 @@ public enum Scenario {
     if (this == MAYHEM && streams.stream("replication").nextBoolean()) {
       world = world.withReplication(ClusterMap.HIGH_REPLICATION);
     }
-    boolean isSurviving = this == SPLIT_LOCKS || this == REUNIONS || this == FORKS;
+    boolean isSurviving =
+        this == SPLIT_LOCKS || this == REUNIONS || this == FORKS || this == MIXED_POLICIES;
     return (isSurviving ? shape.surviving() : shape).applied(world);
   }
 

@@ -1,7 +1,10 @@
 package io.trefoil.simulation;
 
+import io.trefoil.core.map.protocol.MapPolicy;
+import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OtherVersion;
 import io.trefoil.core.node.Node;
@@ -67,7 +70,7 @@ public final class Simulation {
   private final History history = new History();
   private final Clients clients;
   private final Workload workload;
-  private final ForcedPartitions forcedPartitions = new ForcedPartitions();
+  private final ForcedPartitions forcedPartitions;
   private final ClockErrors clockErrors = new ClockErrors();
   private final DataLossGuard dataLossGuard;
   private final List<Mirror> mirrors = new ArrayList<>();
@@ -97,6 +100,7 @@ public final class Simulation {
     this.ready = ready;
     this.world = new World(worldSettings(settings), nodes);
     this.trace = new Trace();
+    this.forcedPartitions = new ForcedPartitions(world.settings().policy().onMajorityLoss());
     this.clients = new Clients(world, history, settings.scenario().timeoutMillis());
     this.workload = settings.scenario().workload(world.streams().stream("workload"));
     world.observe(trace);
@@ -148,6 +152,13 @@ public final class Simulation {
     boolean isUpgraded = settings.scenario().isUpgraded(upgrades);
     if (isUpgraded) {
       world.hosts().forEach(host -> world.setRelease(host, Host.Release.EARLIER));
+    }
+    if (settings.scenario() == Scenario.MIXED_POLICIES) {
+      RandomGenerator random = world.streams().stream("policies");
+      MapPolicy waiting = world.settings().policy().with(MajorityLoss.WAIT);
+      world.hosts().stream()
+          .filter(_ -> random.nextBoolean())
+          .forEach(host -> world.setPolicy(host, waiting));
     }
     world.startSeeds();
     if (await(READY_WITHIN, this::areSeedsReady, "a cluster becomes ready")) {
@@ -220,7 +231,12 @@ public final class Simulation {
   private boolean heal() {
     clients.stop();
     healed = true;
+    world.hosts().stream()
+        .map(host -> new Fault.Remount(host.number()))
+        .filter(dataLossGuard::permits)
+        .forEach(world::apply);
     world.apply(new Fault.Heal());
+    giveUpLostDisks();
     world.apply(new Fault.Links(LinkQuality.GOOD));
     world.run(CALM_WITHIN);
     if (changesMaps()
@@ -249,6 +265,17 @@ public final class Simulation {
         finishWorkload() && (!changesMaps() || !dataLossGuard.areEnough() || awaitStable());
     world.startAll();
     return recovers;
+  }
+
+  /// Does what an operator would, from now on: gives up the disks that forced partitions await, and
+  /// that no longer exist.
+  private void giveUpLostDisks() {
+    if (changesMaps()) {
+      dataLossGuard
+          .awaitedInVain()
+          .forEach(host -> world.apply(new Fault.ChangeStatus(host.number(), MemberStatus.LOST)));
+      world.after(CALM_WITHIN, this::giveUpLostDisks);
+    }
   }
 
   private boolean finishWorkload() {

@@ -1,5 +1,7 @@
 package io.trefoil.simulation;
 
+import io.trefoil.core.machine.Notice;
+import io.trefoil.core.machine.Command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +11,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Outcome;
@@ -243,8 +246,11 @@ class OldCouncilsTest {
   void anObjectionEndsWithTheMemberThatMadeIt(long seed) {
     Cluster cluster = outdated(seed);
 
-    cluster.world.apply(new Fault.Wipe(steward(cluster)));
-    cluster.run(Duration.ofSeconds(5));
+    int knowing = steward(cluster);
+    cluster.world.apply(new Fault.Wipe(knowing));
+    cluster.run(Duration.ofSeconds(30));
+    var giveUp = new Command.GiveUp(1, cluster.world.host(knowing).name());
+    cluster.world.tell(cluster.world.host(2), new Notice.Commanded(giveUp));
 
     awaitStable(cluster, 4);
   }

@@ -131,7 +131,7 @@ class ScenariosUnderLoadTest {
   @MethodSource("seeds")
   void afterASplitOnlyKeysOfForcedPartitionsMayHaveLostAWrite(long seed) {
     Cluster cluster = Cluster.ready(WorldSettings.of(seed, Cluster.NODES).with(HASTY));
-    var forcedPartitions = new ForcedPartitions();
+    var forcedPartitions = new ForcedPartitions(MajorityLoss.SURVIVOR);
     cluster.world.observe(forcedPartitions);
     splitForAMinute(cluster);
     cluster.history.byKey().entrySet().stream()

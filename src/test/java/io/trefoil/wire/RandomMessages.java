@@ -600,6 +600,8 @@ public final class RandomMessages {
       case MapMessage.Replicate _ ->
           new MapMessage.Open(values.count(1), values.bits(), values.bits());
       case MapMessage.Open _ ->
+          new MapMessage.Force(values.count(1), values.nodes(), values.bits());
+      case MapMessage.Force _ ->
           new MapMessage.Survey(values.count(1), values.partitionOrNone(), values.bits() < 0);
       case MapMessage.Survey _ ->
           new MapMessage.Surveyed(

@@ -22,6 +22,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -178,7 +179,7 @@ public class OperatorResource {
         new AdminCommand(
             "council-force", Optional.empty(), "force the council", Callers.of(http).publicName());
     return node.cluster()
-        .map(view -> councilMembers(view, names))
+        .map(view -> membersToGiveUp(view, names))
         .chain(
             lost ->
                 requireDone(
@@ -226,16 +227,21 @@ public class OperatorResource {
     return member.status().filter(status -> !status.isGone()).isPresent();
   }
 
-  private static List<NodeId> councilMembers(ClusterView view, List<String> names) {
-    return names.stream()
-        .map(
-            name ->
-                view.members().stream()
-                    .filter(m -> m.name().equals(name) && view.council().contains(m.id()))
-                    .map(ClusterView.Member::id)
-                    .findFirst()
-                    .orElseThrow(() -> unknownMember(name)))
-        .toList();
+  /// Of several members with one name, those that are away are meant.
+  private static List<NodeId> membersToGiveUp(ClusterView view, List<String> names) {
+    List<NodeId> ids = new ArrayList<>();
+    for (String name : names) {
+      var named =
+          view.members().stream()
+              .filter(m -> m.name().equals(name) && m.status().isPresent())
+              .toList();
+      if (named.isEmpty()) {
+        throw unknownMember(name);
+      }
+      var away = named.stream().filter(m -> !m.stateLabel().equals("alive")).toList();
+      (away.isEmpty() ? named : away).forEach(member -> ids.add(member.id()));
+    }
+    return ids;
   }
 
   private static ProblemException unknownMember(String name) {

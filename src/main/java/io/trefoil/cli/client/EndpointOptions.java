@@ -292,7 +292,12 @@ public final class EndpointOptions {
   ///
   /// @throws CommandFailedException if no node carried it out
   public Answer.Done send(HttpCall call) {
-    try (Trefoil store = client()) {
+    return send(call, Duration.ZERO);
+  }
+
+  /// The same for a request that a node may take this much longer to answer.
+  public Answer.Done send(HttpCall call, Duration nodeWaits) {
+    try (Trefoil store = client(nodeWaits)) {
       return checked(
           () -> store.unwrap(Transport.class).send(call).orElseThrow(TrefoilException::of));
     }

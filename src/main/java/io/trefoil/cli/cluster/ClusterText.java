@@ -149,6 +149,8 @@ final class ClusterText {
             .collect(Collectors.joining(" ")));
     view.set("steward", names.getOrDefault(view.path("steward"), view.path("steward")));
     view.withObjectProperty("partitions").removeIf(count -> count.asInt() == 0);
+    // The count never falls again. The summary has it for as long as it matters.
+    view.withObjectProperty("partitions").remove("forced");
     return view;
   }
 }

@@ -8,6 +8,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.core.machine.Command.ForceCouncil;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
     header = "Continue without the council's majority: the last resort.",
     description =
         "Use this only if a majority of the council is permanently lost. It is refused while that"
-            + " majority may still answer, and unless --give-up names exactly the lost members.",
+            + " majority answers, and unless --give-up names all its lost members. It waits until they have been silent for 10 s.",
     footer = {
       "  trefoil council force --give-up node-2,node-3        # only prints a warning",
       "  trefoil council force --give-up node-2,node-3 --yes  # does it"
@@ -30,8 +31,7 @@ public final class CouncilForceCommand extends ResultCommand {
       List.of(
           "this makes one node continue with a cluster map that no other member has accepted.",
           "Map changes that only the members given up had accepted are lost. Where they were",
-          "the majority of a partition's replicas, writes that only they had are lost once they are",
-          "evicted, unless trefoil.recovery.on-majority-loss is 'wait'.",
+          "the majority of a partition's replicas, writes that only they had are lost.",
           "They must never run as a second cluster: stop them permanently before you do this.",
           "Do this once, for the whole cluster, at one node that reaches all remaining members.",
           "A node that is cut off has an old map: keys that have moved since would be lost.");
@@ -43,7 +43,8 @@ public final class CouncilForceCommand extends ResultCommand {
       required = true,
       split = ",",
       paramLabel = "NAME",
-      description = "The names of all lost members of the council.")
+      description =
+          "The names of the lost members. All lost members of the council must be among them.")
   private List<String> givenUp;
 
   @Option(names = "--yes", description = "Do it. Without --yes, only the warning is printed.")
@@ -56,7 +57,12 @@ public final class CouncilForceCommand extends ResultCommand {
     if (!yes) {
       throw new CommandFailedException(ExitCode.USAGE, "nothing was done; add --yes to do it");
     }
-    JsonNode view = nodes.json(HttpCall.post("/v1/cluster/council:force", body().toString()));
+    JsonNode view =
+        nodes
+            .send(
+                HttpCall.post("/v1/cluster/council:force", body().toString()).expecting(),
+                ForceCouncil.SILENCE)
+            .json();
     if (isJson()) {
       console.json(view);
     } else {

@@ -9,6 +9,9 @@ import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +27,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  trefoil decommission node-4",
       "  trefoil decommission node-4 --watch     # wait until it holds no more data",
-      "  trefoil decommission node-4 --lost      # it is dead, and its disk is lost"
+      "  trefoil decommission node-4 node-5 --lost   # they are dead, and their disks are lost"
     })
 public final class DecommissionCommand extends ResultCommand {
 
@@ -32,8 +35,14 @@ public final class DecommissionCommand extends ResultCommand {
 
   @Mixin private EndpointOptions nodes;
 
-  @Parameters(paramLabel = "NAME", description = "The member's name.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The member's name.")
   private String name;
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "MORE",
+      description = "With --lost, the names of further members.")
+  private List<String> more = new ArrayList<>();
 
   @Option(
       names = "--watch",
@@ -44,7 +53,7 @@ public final class DecommissionCommand extends ResultCommand {
       names = "--lost",
       description =
           "The member is dead and its disk is lost. Partitions that wait for it go on with the"
-              + " replicas that are left; writes that only lost disks had are gone.")
+              + " replicas that are left; writes that only lost disks had are gone. An empty node that runs under its name is not affected.")
   private boolean lost;
 
   /// The epoch of the newest map that a node told of.
@@ -55,6 +64,10 @@ public final class DecommissionCommand extends ResultCommand {
     if (lost) {
       giveUp();
       return;
+    }
+    if (!more.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "only --lost takes several names; remove one member at a time");
     }
     JsonNode member = nodes.json(MemberCall.of(name, "decommission"), "replicas");
     if (watch) {
@@ -69,10 +82,13 @@ public final class DecommissionCommand extends ResultCommand {
   }
 
   private void giveUp() {
-    nodes.send(MemberCall.of(name, "give-up"));
-    printResult(
-        document().put("name", name).put("outcome", "done"),
-        name + " is given up: nothing waits for it any more");
+    List<String> names = Stream.concat(Stream.of(name), more.stream()).toList();
+    for (String each : names) {
+      nodes.send(MemberCall.of(each, "give-up"));
+      printResult(
+          document().put("name", each).put("outcome", "done"),
+          each + " is given up: nothing waits for it any more");
+    }
   }
 
   private JsonNode awaitEmpty(JsonNode first) throws InterruptedException {

@@ -33,9 +33,9 @@ public sealed interface Command {
   /// Cancels a decommission.
   record Recommission(long number, String name) implements OfSteward {}
 
-  /// Declares that a dead member will not return with its disk. Partitions that wait for it
-  /// continue with their remaining replicas, which can lose writes that only the missing replicas
-  /// had.
+  /// Declares that the members with this name that are away will not return with their disks.
+  /// Partitions that wait for them continue with their remaining replicas, which can lose writes
+  /// that only the missing replicas had.
   record GiveUp(long number, String name) implements OfSteward {}
 
   /// Changes the replication factor. It is answered when the cluster map has the new factor; the
@@ -94,10 +94,11 @@ public sealed interface Command {
   /// Answers the [Event.BroadcastsHeard] with this number and sender.
   record AnswerBroadcasts(long number, NodeId sender, List<Value> answers) implements OfBroadcast {}
 
-  /// Replaces a council that has lost its majority for good by its remaining members.
+  /// Replaces a council that has lost its majority for good by its remaining members. A member does
+  /// this itself; only other nodes forward the command.
   ///
-  /// @param givenUp exactly the members of the council that are lost
-  record ForceCouncil(long number, List<NodeId> givenUp) implements Command {
+  /// @param givenUp the members that are lost; all lost members of the council must be among them
+  record ForceCouncil(long number, List<NodeId> givenUp) implements OfSteward {
 
     /// A member must not have answered for this long to count as lost.
     public static final Duration SILENCE = Duration.ofSeconds(10);

@@ -41,6 +41,7 @@ import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Decided;
+import io.trefoil.core.map.protocol.MapMessage.Force;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
@@ -142,7 +143,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
             self, genesisSettings, persistedVotes.genesis(), puller.question(0), barrier, random);
     council = new Council(self.id(), policy, persistedVotes, view, barrier, outbox, rules, random);
     councilClient = new CouncilClient(self, policy, view, outbox, barrier, rules);
-    adminCommandClient = new AdminCommandClient(outbox, councilClient::nonceOf);
+    adminCommandClient = new AdminCommandClient(outbox, this::nonceOf, this::recipient);
     adopted = map;
     this.map = map;
   }
@@ -173,7 +174,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     return map.isPresent() ? Optional.empty() : genesis.failureReason();
   }
 
-  /// Whether this node may vote on registers: it holds a lease, or the policy needs none.
+  /// Whether this node may vote on registers: it is confirmed, and holds a lease.
   public boolean mayVote(Now now) {
     return councilClient.mayVote(now);
   }
@@ -304,6 +305,8 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case ChangeStatus command -> council.adminCommand(from, command, turn);
       case Replicate command -> council.adminCommand(from, command, turn);
       case MapMessage.Open command -> council.adminCommand(from, command, turn);
+      case Force command ->
+          council.adminCommand(from, command, () -> force(command, known, turn), turn);
       case MayStop question -> council.mayStop(from, question, turn);
       case Survey question -> council.surveyed(from, question, turn);
       case Answered answered -> adminCommandClient.answered(answered, turn);
@@ -362,7 +365,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
         council.round(lateNanos > ROUND.toNanos() || !isConfirmed(), turn);
         councilClient.round(adminCommandClient.isWaiting(), turn);
         council.joins().round(summary(), turn.now());
-        adminCommandClient.round(steward(), turn);
+        adminCommandClient.round(turn);
       }
       case AttemptDue _ -> council.attemptDue(turn);
     }
@@ -380,9 +383,10 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Notice.SeedsResolved(var seeds) when adopted.isEmpty() -> genesis.resolved(seeds, turn);
       case Notice.Commanded(Command.Open command) when version() < RestoreState.VERSION ->
           refuseInThisVersion(command, RestoreState.VERSION, turn);
-      case Notice.Commanded(Command.OfSteward command) ->
-          adminCommandClient.give(command, steward(), turn);
-      case Notice.Commanded(Command.ForceCouncil command) -> force(command, turn);
+      case Notice.Commanded(Command.ForceCouncil(long number, _)) when map.isEmpty() ->
+          turn.announce(
+              new Event.CommandAnswered(number, Optional.of("there is no map to go on from")));
+      case Notice.Commanded(Command.OfSteward command) -> adminCommandClient.give(command, turn);
       case Notice.SeedsResolved _,
           Notice.MapAdopted _,
           Notice.DiskMeasured _,
@@ -429,27 +433,34 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
     }
   }
 
-  /// The lost members may have decided maps that this node does not know. They are void: the epoch
-  /// jumps above them.
-  private void force(Command.ForceCouncil command, MapTurn turn) {
-    var refusal =
-        map.map(known -> recovery(known, turn).refusal(command.givenUp()))
-            .orElse(Optional.of("there is no map to go on from"));
-    var answer = new Event.CommandAnswered(command.number(), refusal);
-    if (refusal.isPresent()) {
-      turn.announce(answer);
-      return;
-    }
-    var before = map.orElseThrow();
-    var survivors = recovery(before, turn).survivors();
-    var forced = before.forced(before.epoch() + FORCED_LEAP, survivors, command.givenUp());
-    turn.announce(new Event.CouncilForced(forced.epoch(), forced.council()));
-    adopt(forced, turn);
-    barrier.then(turn, later -> later.announce(answer));
+  private long nonceOf(NodeId node, MapTurn turn) {
+    return node.equals(me.id()) ? council.nonce(turn) : councilClient.nonceOf(node);
   }
 
-  private CouncilRecovery recovery(ClusterMap known, MapTurn turn) {
-    return new CouncilRecovery(known, view.liveness(turn.now()), me.id(), councilClient.age(turn));
+  /// Only a member can force the council, because only members have the newest map for certain.
+  private Optional<NodeId> recipient(Command command) {
+    boolean isMember = map.filter(known -> known.contains(me.id())).isPresent();
+    return command instanceof Command.ForceCouncil && isMember ? Optional.of(me.id()) : steward();
+  }
+
+  /// The lost members may have decided maps that this node does not know. They are void: the epoch
+  /// jumps above them.
+  ///
+  /// @return empty until the command is refused, or the forced map is in force
+  private Optional<Answered> force(Force command, ClusterMap known, MapTurn turn) {
+    var recovery =
+        new CouncilRecovery(known, view.liveness(turn.now()), me.id(), command.givenUp());
+    if (recovery.isDone()) {
+      return Optional.of(new Answered(command.number(), Optional.empty()));
+    }
+    var refusal = recovery.refusal();
+    if (refusal.isEmpty() && recovery.isDue(councilClient.age(turn)) && adopted.equals(map)) {
+      var forced =
+          known.forced(known.epoch() + FORCED_LEAP, recovery.survivors(), command.givenUp());
+      turn.announce(new Event.CouncilForced(forced.epoch(), forced.council()));
+      adopt(forced, turn);
+    }
+    return refusal.map(_ -> new Answered(command.number(), refusal));
   }
 
   private void found(ClusterMap first, MapTurn turn) {

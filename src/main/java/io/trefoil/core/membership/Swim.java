@@ -1,6 +1,5 @@
 package io.trefoil.core.membership;
 
-import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Machine;
@@ -188,6 +187,11 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
     }
   }
 
+  /// Declares a member dead that an operator has given up, unless it answers.
+  public void giveUp(NodeId member, Now now, Sink<MembershipMessage, MembershipAlarm, Void> out) {
+    claimRules.giveUp(member, new MembershipTurn(now, out));
+  }
+
   /// Whether members know a later run of this node at its address. It must not vote any more.
   public boolean isReplaced() {
     return context.ownClaim.isReplaced();
@@ -275,8 +279,6 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
       }
       case Notice.DiskMeasured(int usePercent, _, _) ->
           describe(self().metadata().epoch(), usePercent);
-      case Notice.Commanded(Command.ForceCouncil(_, List<NodeId> givenUp)) ->
-          givenUp.forEach(member -> claimRules.giveUp(member, turn));
       case Notice.Commanded _, Notice.Stopped _, Notice.WarmedUp _ -> {
         // These are for other parts of the node.
       }

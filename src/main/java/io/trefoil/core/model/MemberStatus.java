@@ -9,11 +9,10 @@ public enum MemberStatus {
   /// An operator has decommissioned the member: its partitions move to other members, and then it
   /// leaves the map.
   LEAVING,
-  /// The member was dead for so long that its partitions move to other members. It may still vote
-  /// where a replica set lists it.
+  /// The member's partitions move to other members, because it was dead for too long, or a new node
+  /// has its name. It may still vote where a replica set lists it.
   EVICTED,
-  /// The member is evicted, and is not expected to return with its disk: an operator gave it up, or
-  /// a new node has its name.
+  /// The member is evicted, and an operator has given its disk up.
   LOST;
 
   /// Whether the cluster goes on without the member.

@@ -415,7 +415,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Command.Watch _ ->
           refusal()
               .map(why -> new Event.OfWatch(List.of(command.number()), new WatchEvent.Failed(why)));
-      case Command.OfSteward _, Command.ForceCouncil _ ->
+      case Command.OfSteward _ ->
           refusal()
               .filter(why -> why != NotReady.REPLACING)
               .map(_ -> new Event.CommandAnswered(command.number(), Optional.of(REFUSED)));
@@ -644,6 +644,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       if (event instanceof Event.MapAdopted(long epoch)) {
         Notice notice = new Notice.MapAdopted(epoch);
         maps.map().ifPresent(Node.this::joined);
+        maps.map().filter(map -> map.forced() == epoch).ifPresent(this::giveUpLostMembers);
 
         toMembership(new Input.Told<>(notice), this);
         toRegisters(new Input.Told<>(notice), this);
@@ -653,6 +654,12 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         assessSpeed(now);
       }
       out.emit(new Effect.Announce<>(event));
+    }
+
+    private void giveUpLostMembers(ClusterMap forced) {
+      forced.members().stream()
+          .filter(MapMember::isLost)
+          .forEach(lost -> membership.giveUp(lost.id(), now, EffectAdapter.MEMBERSHIP.to(this)));
     }
 
     @Override

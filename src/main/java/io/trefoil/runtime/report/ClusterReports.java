@@ -37,9 +37,11 @@ import io.trefoil.runtime.view.TrafficView;
 import io.trefoil.transport.PeerStreams;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -65,6 +67,9 @@ public final class ClusterReports implements NodeListener {
   private long deadlineNanos;
   private long updateNanos;
   private long epoch;
+
+  /// When this process last saw a partition continue without its majority.
+  private Optional<Long> forcedNanos = Optional.empty();
 
   /// Reports for a node that has just started. The ids of its timeline begin at the time in
   /// microseconds, so that they are above those of its earlier runs.
@@ -198,6 +203,8 @@ public final class ClusterReports implements NodeListener {
         .blocked(member -> exchange.blockedAt(member, now))
         .damaged(member -> exchange.isDamaged(member, now))
         .busiest(trafficView().busiest())
+        .confirmed(node.maps().isConfirmed())
+        .sinceForced(forcedNanos.map(nanos -> Duration.ofNanos(now.nanos() - nanos)))
         .cloned(node.maps().isDuplicate());
   }
 
@@ -261,6 +268,9 @@ public final class ClusterReports implements NodeListener {
 
   private void follow(ClusterMap map) {
     if (map.epoch() != epoch) {
+      if (epoch > 0 && map.replicaSets().stream().anyMatch(set -> set.forced() > epoch)) {
+        forcedNanos = Optional.of(now().nanos());
+      }
       epoch = map.epoch();
       common.mapAdopted(map.members());
       common.versionAdopted(map.version());

@@ -66,9 +66,9 @@ public interface TrefoilSettings {
   Duration evictionDelay();
 
   /// How long a node keeps serving its replicas without contact to a majority of the council. A
-  /// node reports four times in a lease. A survivor continues alone after 1.1 leases at the
-  /// earliest. With a shorter lease an isolated node stops serving sooner, but three lost reports
-  /// in a row also stop a healthy one.
+  /// node reports four times in a lease. A partition continues without its majority after 1.25
+  /// leases at the earliest. With a shorter lease an isolated node stops serving sooner, but three
+  /// lost reports in a row also stop a healthy one.
   @Bounds(min = "1s", max = "60s")
   @WithDefault("10s")
   Duration lease();
@@ -354,17 +354,16 @@ public interface TrefoilSettings {
   /// Recovery after the loss of a majority.
   interface Recovery {
 
-    /// What happens when most nodes that store a partition are evicted. `survivor`: after
-    /// `recovery.survivor-after` the partition continues with the rest and is marked as forced;
-    /// writes that only the evicted nodes had are missing until these return with their disks.
-    /// `wait`: it stays unavailable until enough of its nodes return.
-    @WithDefault("survivor")
+    /// What happens when most nodes that store a partition are away. `wait`: it is unavailable
+    /// until enough of them return, or an operator gives them up. `survivor`: after
+    /// `recovery.survivor-after` it continues with the rest. Writes that only the others had are
+    /// then missing until these return with their disks.
+    @WithDefault("wait")
     MajorityLoss onMajorityLoss();
 
-    /// How long most nodes that store a partition must be dead before the rest continues without
-    /// them. If they return before, nothing is lost. A new node with the name of a dead one ends
-    /// the wait at once, and so does `trefoil decommission NAME --lost`. Otherwise it lasts for
-    /// `eviction-delay` at least.
+    /// With `survivor`, how long most nodes that store a partition must be dead before the rest
+    /// continues without them. If they return before, nothing is lost. The wait lasts for
+    /// `eviction-delay` at least, and `trefoil decommission NAME --lost` ends it.
     @Bounds(min = "0s", max = "24h")
     @WithDefault("10m")
     Duration survivorAfter();

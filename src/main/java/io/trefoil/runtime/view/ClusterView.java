@@ -34,6 +34,8 @@ import java.util.function.Predicate;
 /// @param waitingFor the names of the members that unavailable partitions wait for, in order
 /// @param outage the keys that wait, and what ends the wait; empty if none waits
 /// @param forcedEpoch the epoch in which an operator last forced the council; 0 for never
+/// @param secondsSinceForced how long ago the asked node saw a partition continue without its
+///   majority; empty if it has not since its start
 /// @param damaged the partitions whose replica on the asked node is damaged, so that it does not
 ///   serve them
 /// @param damagedAt the names of the members that have reported damaged replicas
@@ -67,6 +69,7 @@ public record ClusterView(
     List<String> waitingFor,
     Optional<Outage> outage,
     long forcedEpoch,
+    Optional<Long> secondsSinceForced,
     List<Integer> damaged,
     List<String> damagedAt,
     List<String> outdated,
@@ -106,8 +109,7 @@ public record ClusterView(
   /// @param underReplicated partitions with fewer complete replicas than wanted, but with a
   ///   majority
   /// @param unavailable partitions without a live majority
-  /// @param forced partitions that continued with a single survivor, as
-  ///   `trefoil.recovery.on-majority-loss` allows
+  /// @param forced partitions that have ever continued without their majority
   public record PartitionCounts(
       int total,
       int fullyReplicated,

@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -51,6 +53,8 @@ public final class ClusterViewBuilder {
   private Predicate<NodeId> isDamaged = _ -> false;
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
   private boolean isClone;
+  private boolean isConfirmed = true;
+  private Optional<Duration> sinceForced = Optional.empty();
   private List<Activity> moves = List.of();
 
   /// A builder that knows nothing from the council.
@@ -137,6 +141,18 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Says whether the council has confirmed the answering process.
+  public ClusterViewBuilder confirmed(boolean value) {
+    isConfirmed = value;
+    return this;
+  }
+
+  /// Adds how long ago the answering process saw a partition continue without its majority.
+  public ClusterViewBuilder sinceForced(Optional<Duration> time) {
+    sinceForced = time;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -145,7 +161,10 @@ public final class ClusterViewBuilder {
   /// @param damaged the partitions of which its replica is damaged
   public ClusterView build(
       String cluster, NodeId self, long skewMillis, Collection<Integer> damaged) {
-    var forecast = map.map(known -> new OutageForecast(known, policy, this::isAlive, awayFor));
+    List<String> strangers =
+        names(claim -> isAlive(claim.subject()) && mapMember(claim.subject()).isEmpty());
+    var seen = new OutageForecast.Observations(this::isAlive, awayFor, strangers, isConfirmed);
+    var forecast = map.map(known -> new OutageForecast(known, policy, seen));
     List<String> starting =
         names(claim -> claim.isStarting() && mapMember(claim.subject()).isPresent());
     return new ClusterView(
@@ -164,6 +183,7 @@ public final class ClusterViewBuilder {
         forecast.map(OutageForecast::waitingFor).orElse(List.of()),
         forecast.flatMap(OutageForecast::outage),
         map.map(ClusterMap::forced).orElse(0L),
+        sinceForced.map(Duration::toSeconds),
         List.copyOf(damaged),
         names(
             claim ->
@@ -250,6 +270,9 @@ public final class ClusterViewBuilder {
 
   private List<Member> members(NodeId self, long skewMillis) {
     TreeSet<NodeId> all = new TreeSet<>(claims.keySet());
+    Set<String> taken = new HashSet<>(names(claim -> mapMember(claim.subject()).isPresent()));
+    // Membership remembers a replaced node for an hour or two, but nothing can be done about it.
+    all.removeIf(id -> !isAlive(id) && taken.contains(claims.get(id).metadata().name()));
     map.ifPresent(known -> known.members().forEach(member -> all.add(member.id())));
     Map<NodeId, Integer> replicas = replicaCounts();
     Map<NodeId, NodeUsage> usages = new HashMap<>();

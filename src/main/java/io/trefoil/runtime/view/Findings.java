@@ -6,6 +6,7 @@ import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.view.ClusterSummary.Finding;
 import io.trefoil.runtime.view.ClusterView.Member;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,15 @@ final class Findings {
 
   private static final String WAIT =
       "No action is needed. To wait until the cluster is stable, run 'trefoil await-stable'.";
+
+  private static final String BRING_BACK =
+      "Start the members that are away, or fix the network between the members.";
+
+  /// For how long the summary reports a forced recovery.
+  private static final Duration FORCED_IS_SHOWN = Duration.ofHours(1);
+
+  /// For how long the failures of the outage before it are still counted, at most.
+  private static final Duration FORCED_EXPLAINS_FAILURES = Duration.ofSeconds(30);
 
   private static final List<String> LEVELS = List.of("critical", "warning", "ok");
 
@@ -74,6 +84,9 @@ final class Findings {
     List<Finding> all = new ArrayList<>(failures);
     all.addAll(ofMembers);
     silent().ifPresent(all::add);
+    forced(FORCED_IS_SHOWN)
+        .filter(found -> all.stream().noneMatch(each -> each.message().equals(found.message())))
+        .ifPresent(all::add);
     joining()
         .or(this::starting)
         .or(() -> unstable().filter(_ -> !isOutage && ofMembers.isEmpty()))
@@ -93,6 +106,9 @@ final class Findings {
     List<Finding> causes = new ArrayList<>();
     view.state().filter(RestoreState.Phase.CLOSED::equals).ifPresent(_ -> causes.add(CLOSED));
     unavailable().ifPresent(causes::add);
+    forced(FORCED_EXPLAINS_FAILURES)
+        .filter(_ -> causes.isEmpty() && UnservedRequests.ifMany(view.members()).isPresent())
+        .ifPresent(causes::add);
     full().ifPresent(causes::add);
     BlockedPathText.of(view.blocked()).ifPresent(causes::add);
     UnservedRequests.ifMany(view.members())
@@ -125,14 +141,34 @@ final class Findings {
             ? "All"
             : share < 0.01 ? "Less than 1 % of the" : Math.round(100 * share) + " % of the";
     return critical(
-        keys
-            + " keys are unavailable"
-            + (view.waitingFor().isEmpty() ? "." : "; " + are(view.waitingFor()) + " away."),
+        keys + " keys are unavailable" + cause(),
         view.outage()
             .map(Outage::message)
             .orElse(
                 "According to the council's last report, most replicas of these keys do not answer."),
-        "Start the members that are away, or fix the network between the members.");
+        view.outage().map(Findings::wayOut).orElse(BRING_BACK));
+  }
+
+  private String cause() {
+    List<String> emptied = view.outage().map(Outage::emptied).orElse(List.of());
+    List<String> away = view.waitingFor().stream().filter(name -> !emptied.contains(name)).toList();
+    return (away.isEmpty() ? "" : "; " + are(away) + " away")
+        + (emptied.isEmpty() ? "" : "; " + are(emptied) + " running with an empty data directory")
+        + ".";
+  }
+
+  private static String wayOut(Outage outage) {
+    if (outage.commands().isEmpty() && outage.secondsLeft().isPresent()) {
+      return WAIT;
+    }
+    String back =
+        outage.emptied().isEmpty()
+            ? BRING_BACK
+            : "If the data directories still exist, as on volumes that were not mounted, start the members with them.";
+    return outage.commands().isEmpty()
+        ? back
+        : "%s Then nothing is lost. Only if their disks are lost for good, and no node runs on them, run '%s'."
+            .formatted(back, outage.commands().getFirst());
   }
 
   private Optional<Finding> full() {
@@ -220,7 +256,21 @@ final class Findings {
         : warning(
             are(view.awaited()) + " missing after a forced recovery",
             "Some partitions continued without most of their replicas, so their latest writes may be missing.",
-            "Start these members with their old disks to get the writes back.");
+            "Start these members with their old disks to get the writes back. If the disks are lost, run 'trefoil decommission %s --lost'."
+                .formatted(String.join(" ", view.awaited())));
+  }
+
+  private Optional<Finding> forced(Duration within) {
+    return view.secondsSinceForced()
+        .filter(seconds -> seconds < within.toSeconds())
+        .map(
+            seconds ->
+                new Finding(
+                    "warning",
+                    "Writes may have been lost in a forced recovery.",
+                    "%d partitions have continued without most of their replicas, last %d min ago."
+                        .formatted(view.partitions().forced(), Math.ceilDiv(seconds + 1, 60)),
+                    "Check locks, counters and transactions, and tell the users of the data. This warning ends after an hour."));
   }
 
   private Optional<Finding> outdated() {

@@ -3,12 +3,12 @@ package io.trefoil.runtime.view;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,33 +20,41 @@ import java.util.stream.Stream;
 /// decides by its own view.
 final class OutageForecast {
 
+  private static final String RISK =
+      " Going on without them can lose their last writes, which the other replicas may lack.";
+
   private final ClusterMap map;
   private final MapPolicy policy;
-  private final Predicate<NodeId> isAlive;
-  private final Function<NodeId, Duration> deadFor;
+  private final Observations seen;
   private final List<ReplicaSet> waiting;
-
-  /// Whether all leases end, because no majority of the council renews them.
-  private final boolean doLeasesEnd;
 
   /// The members that are missing for a majority, in order of name.
   private final List<MapMember> missing;
 
-  OutageForecast(
-      ClusterMap map,
-      MapPolicy policy,
+  /// What the asked node knows of the others.
+  ///
+  /// @param deadFor how long a member has been away
+  /// @param strangers the names of the live nodes that are not members
+  /// @param isConfirmed whether the council has confirmed the asked node since its start
+  record Observations(
       Predicate<NodeId> isAlive,
-      Function<NodeId, Duration> deadFor) {
+      Function<NodeId, Duration> deadFor,
+      List<String> strangers,
+      boolean isConfirmed) {}
+
+  OutageForecast(ClusterMap map, MapPolicy policy, Observations seen) {
     this.map = map;
     this.policy = policy;
-    this.isAlive = isAlive;
-    this.deadFor = deadFor;
+    this.seen = seen;
     waiting =
         map.replicaSets().stream()
             .filter(set -> lacksMajority(set.old()) || lacksMajority(set.target()))
             .toList();
-    doLeasesEnd = policy.onMajorityLoss() == MajorityLoss.SURVIVOR && lacksMajority(map.council());
-    missing = missingOf(waiting.stream().flatMap(set -> Stream.of(set.old(), set.target())));
+    missing = missingOf(votersThatWait());
+  }
+
+  private Stream<List<NodeId>> votersThatWait() {
+    return waiting.stream().flatMap(set -> Stream.of(set.old(), set.target()));
   }
 
   /// The names of the members that partitions without a majority wait for, in order.
@@ -56,7 +64,7 @@ final class OutageForecast {
 
   /// Empty if no key waits.
   Optional<Outage> outage() {
-    if (doLeasesEnd) {
+    if (isCouncilLost()) {
       return Optional.of(withoutCouncil());
     }
     return waiting.isEmpty() ? Optional.empty() : Optional.of(ofPartitions());
@@ -64,7 +72,7 @@ final class OutageForecast {
 
   /// The waits that end by themselves. Without a majority of the council none does.
   Stream<Activity> waits(Predicate<NodeId> isDead) {
-    if (lacksMajority(map.council())) {
+    if (isCouncilLost()) {
       return Stream.empty();
     }
     return Stream.concat(
@@ -75,7 +83,8 @@ final class OutageForecast {
   }
 
   private Activity recovery(long left) {
-    long done = missing.stream().mapToLong(m -> deadFor.apply(m.id()).toSeconds()).min().orElse(0);
+    long done =
+        missing.stream().mapToLong(m -> seen.deadFor.apply(m.id()).toSeconds()).min().orElse(0);
     String message =
         "Keys wait for " + String.join(" and ", waitingFor()) + ", and then go on without them.";
     return new Activity(
@@ -91,7 +100,7 @@ final class OutageForecast {
 
   private Activity eviction(MapMember member) {
     long total = policy.evictionDelay().toSeconds();
-    long done = Math.min(total, deadFor.apply(member.id()).toSeconds());
+    long done = Math.min(total, seen.deadFor.apply(member.id()).toSeconds());
     String message = "The cluster waits for " + member.name() + ", and then goes on without it.";
     return new Activity(
         "eviction",
@@ -104,72 +113,87 @@ final class OutageForecast {
         Optional.empty());
   }
 
+  /// Whether no map can be decided. That is also so if the last member has been restarted: even as
+  /// the whole council, it needs another member to confirm it.
+  private boolean isCouncilLost() {
+    return lacksMajority(map.council())
+        || !seen.isConfirmed
+            && !expected(missing).isEmpty()
+            && map.members().stream().map(MapMember::id).filter(seen.isAlive).count() == 1;
+  }
+
   private Outage withoutCouncil() {
-    List<MapMember> lost = missingOf(Stream.of(map.council()));
-    String command = "trefoil council force --give-up " + String.join(",", names(lost));
-    String end =
-        ", because the council has no majority; '"
-            + command
-            + "' goes on without them, at the risk of losing writes that only they have, and"
-            + " of two clusters if they still run.";
-    return new Outage(1, Optional.empty(), List.of(command), beginning(1, lost) + end);
+    List<MapMember> lost = missingOf(Stream.concat(Stream.of(map.council()), votersThatWait()));
+    String command = "trefoil council force --give-up " + String.join(",", names(lost)) + " --yes";
+    String end = ", because no majority of the council answers." + RISK + withoutReplica();
+    return outage(1, lost, Optional.empty(), List.of(command), end);
   }
 
   private Outage ofPartitions() {
-    if (waiting.stream().noneMatch(set -> lacksMajority(set.old()))
-        && !lacksMajority(map.council())) {
-      return ending(policy.evictionDelay(), "other nodes take their place", "which loses no write");
-    }
-    if (policy.onMajorityLoss() == MajorityLoss.WAIT) {
-      return endless("trefoil.recovery.on-majority-loss is 'wait'");
-    }
-    long bare = waiting.stream().filter(set -> set.old().stream().noneMatch(isAlive)).count();
-    if (bare == waiting.size()) {
-      return endless("they have all replicas");
-    }
-    String but =
-        bare == 0 ? "" : " (" + percent(share(bare)) + " of the keys have none, and wait on)";
-    boolean isEvictedFirst = policy.evictionDelay().compareTo(policy.survivorAfter()) < 0;
-    return ending(
-        isEvictedFirst ? policy.survivorAfter() : policy.evictionDelay(),
-        "the remaining replicas go on alone" + but,
-        "but writes that only they have are then lost for good");
-  }
-
-  private Outage endless(String reason) {
     double share = share(waiting.size());
-    String end = "; no command ends the wait, because " + reason + ".";
-    return new Outage(share, Optional.empty(), List.of(), beginning(share, missing) + end);
+    List<String> expected = names(expected(missing));
+    List<String> giveUp =
+        expected.isEmpty()
+            ? List.of()
+            : List.of("trefoil decommission " + String.join(" ", expected) + " --lost");
+    if (waiting.stream().noneMatch(set -> lacksMajority(set.old()))) {
+      return ending(
+          policy.evictionDelay(), giveUp, "other nodes take their place, which loses no write.");
+    }
+    if (bare() == waiting.size()) {
+      return outage(share, missing, Optional.empty(), List.of(), "." + withoutReplica());
+    }
+    Optional<Duration> timer = policy.survivorAfter(map);
+    if (timer.isEmpty() && !expected.isEmpty()) {
+      return outage(share, missing, Optional.empty(), giveUp, "." + RISK + withoutReplica());
+    }
+    return ending(
+        Collections.max(List.of(timer.orElse(Duration.ZERO), policy.evictionDelay())),
+        giveUp,
+        "the remaining replicas go on alone." + RISK + withoutReplica());
   }
 
   /// @param delay how long the members must have been dead. Those that are given up are waited for
   ///   only until their leases have ended
-  private Outage ending(Duration delay, String then, String risk) {
-    List<MapMember> expected =
-        missing.stream().filter(m -> m.status() != MemberStatus.LOST).toList();
+  private Outage ending(Duration delay, List<String> commands, String then) {
     Duration left =
-        expected.stream()
-            .map(m -> delay.minus(deadFor.apply(m.id())))
+        expected(missing).stream()
+            .map(m -> delay.minus(seen.deadFor.apply(m.id())))
             .max(Comparator.naturalOrder())
             .orElse(policy.lease());
     long seconds = Math.max(1, left.toSeconds());
-    List<String> commands =
-        expected.stream().map(m -> "trefoil decommission " + m.name() + " --lost").toList();
     String time = seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
-    String choice =
-        commands.isEmpty()
-            ? ""
-            : "; '%s' ends the wait now, %s".formatted(String.join(" && ", commands), risk);
-    double share = share(waiting.size());
-    String message =
-        "%s, or for about %s more, when %s%s."
-            .formatted(beginning(share, missing), time, then, choice);
-    return new Outage(share, Optional.of(seconds), commands, message);
+    String end = ", or for about %s more, when %s".formatted(time, then);
+    return outage(share(waiting.size()), missing, Optional.of(seconds), commands, end);
   }
 
-  private static String beginning(double share, List<MapMember> members) {
-    return "%s of the keys wait for %s until enough of them return"
-        .formatted(percent(share), String.join(" and ", names(members)));
+  private Outage outage(
+      double share,
+      List<MapMember> away,
+      Optional<Long> secondsLeft,
+      List<String> commands,
+      String end) {
+    List<String> emptied = names(expected(away)).stream().filter(seen.strangers::contains).toList();
+    String message =
+        "%s of the keys wait for %s until enough of them return%s"
+            .formatted(percent(share), String.join(" and ", names(away)), end);
+    return new Outage(share, secondsLeft, emptied, commands, message);
+  }
+
+  private static List<MapMember> expected(List<MapMember> away) {
+    return away.stream().filter(member -> !member.isLost()).toList();
+  }
+
+  /// The number of partitions of which no old voter is alive.
+  private long bare() {
+    return waiting.stream().filter(set -> set.old().stream().noneMatch(seen.isAlive)).count();
+  }
+
+  private String withoutReplica() {
+    return bare() == 0
+        ? ""
+        : " %s of the keys have no other replica: only one of these disks or a backup brings them back."
+            .formatted(percent(share(bare())));
   }
 
   private static String percent(double share) {
@@ -184,7 +208,7 @@ final class OutageForecast {
     return groups
         .filter(this::lacksMajority)
         .flatMap(List::stream)
-        .filter(isAlive.negate())
+        .filter(seen.isAlive.negate())
         .distinct()
         .flatMap(node -> map.member(node).stream())
         .sorted(Comparator.comparing(MapMember::name))
@@ -192,10 +216,10 @@ final class OutageForecast {
   }
 
   private boolean lacksMajority(List<NodeId> nodes) {
-    return !PartitionCounts.hasQuorum(nodes, isAlive);
+    return !PartitionCounts.hasQuorum(nodes, seen.isAlive);
   }
 
   private static List<String> names(List<MapMember> members) {
-    return members.stream().map(MapMember::name).toList();
+    return members.stream().map(MapMember::name).distinct().toList();
   }
 }

@@ -172,7 +172,7 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         ? "The node is refused, and serves no client: another member has its name, and was running"
             + " when this node started. Give this node another name (trefoil.node.name), or stop"
             + " the other one for good and then start this node again."
-        : "The node waits to replace the member with its name, once that member is found to be away.";
+        : "The node waits to replace the member with its name, once that member is found to be away, and no key waits for its disk. 'trefoil cluster' says more.";
   }
 
   private static String missingStep(Node node) {

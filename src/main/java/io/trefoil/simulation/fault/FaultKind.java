@@ -19,6 +19,8 @@ public enum FaultKind {
   POWER_CUT,
   /// A process is started on an empty disk, with a new identity.
   WIPE,
+  /// Two processes are started without their volumes, and later with them again.
+  UNMOUNT,
   /// A disk is copied, and later replaced by the copy.
   ROLLBACK,
 
@@ -105,6 +107,10 @@ public enum FaultKind {
       case CRASH -> episode(new Fault.Crash(host), new Fault.Restart(host));
       case POWER_CUT -> powerCut(hosts);
       case WIPE -> new Episode(List.of(new Fault.Wipe(host)), List.of());
+      case UNMOUNT ->
+          new Episode(
+              List.of(new Fault.Unmount(List.of(host, other))),
+              List.of(new Fault.Remount(host), new Fault.Remount(other)));
       case ROLLBACK -> episode(new Fault.Copy(host), new Fault.Restore(host));
       case MOVE -> new Episode(List.of(new Fault.Move(host)), List.of());
       case SWAP -> new Episode(List.of(new Fault.Swap(host, other)), List.of());

@@ -62,6 +62,14 @@ public enum FaultMix {
       FaultKind.CRASH,
       FaultKind.STOP,
       FaultKind.PAUSE),
+  /// Two machines at once start without their volumes, often after a link has lost their writes.
+  UNMOUNTS(
+      Duration.ofSeconds(3),
+      FaultKind.UNMOUNT,
+      FaultKind.UNMOUNT,
+      FaultKind.ONE_WAY,
+      FaultKind.BAD_LINK,
+      FaultKind.CRASH),
   /// Disks go back in time, while processes crash.
   OLD_DISKS(
       Duration.ofSeconds(2),
@@ -220,6 +228,7 @@ public enum FaultMix {
     return switch (this) {
       case DEATHS,
           REPLACEMENTS,
+          UNMOUNTS,
           OLD_DISKS,
           JOINS,
           LONG_SPLITS,

@@ -1,24 +1,31 @@
 package io.trefoil.simulation.invariant;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Key;
 import io.trefoil.simulation.world.Host;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Remembers which partitions continued with a survivor alone. Only there may a write be lost.
+/// Remembers in which partitions a write may be lost: those that continued with a survivor because
+/// the policy allows that. Under `wait`, only partitions that lose nothing by it are forced.
 public final class ForcedPartitions implements AdoptionObserver {
 
   private final SortedSet<Integer> partitions = new TreeSet<>();
+  private final MajorityLoss policy;
   private ClusterMap last;
   private long epoch;
+
+  public ForcedPartitions(MajorityLoss policy) {
+    this.policy = policy;
+  }
 
   @Override
   public void adopted(Host host, ClusterMap map) {
     last = map;
     epoch = Math.max(epoch, map.epoch());
     for (int partition = 0; partition < map.replicaSets().size(); partition++) {
-      if (map.replicaSet(partition).forced() > 0) {
+      if (map.replicaSet(partition).forced() > 0 && policy == MajorityLoss.SURVIVOR) {
         partitions.add(partition);
       }
     }

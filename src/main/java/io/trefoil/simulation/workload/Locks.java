@@ -1,5 +1,6 @@
 package io.trefoil.simulation.workload;
 
+import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Condition;
@@ -28,7 +29,7 @@ public final class Locks implements Workload {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int ONE_FREEZES_IN = 4;
 
-  private final ForcedPartitions forced = new ForcedPartitions();
+  private final ForcedPartitions forced = new ForcedPartitions(MajorityLoss.SURVIVOR);
   private final int clients;
   private final int rounds;
   private final int[] left;

@@ -18,6 +18,12 @@ public sealed interface Fault {
   /// A process is killed and started on an empty disk, with a new identity.
   record Wipe(int host) implements Fault {}
 
+  /// Processes are killed and started without their volumes, each in an empty folder.
+  record Unmount(List<Integer> hosts) implements Fault {}
+
+  /// A process is killed and started on the volume that was not mounted. The other folder is lost.
+  record Remount(int host) implements Fault {}
+
   /// The content of a disk is copied, as a snapshot of its volume would have it.
   record Copy(int host) implements Fault {}
 
@@ -96,8 +102,8 @@ public sealed interface Fault {
   /// Parts of a disk's content become unreadable. A running process notices when it reads them.
   record Decay(int host) implements Fault {}
 
-  /// The operator tells the node on a host to leave, or to stay after all. The admin command is
-  /// sent once; if it reaches no steward, it is lost.
+  /// The operator tells the node on a host to leave or to stay after all, or gives its disk up. The
+  /// admin command is sent once; if it reaches no steward, it is lost.
   record ChangeStatus(int host, MemberStatus status) implements Fault {}
 
   /// The operator sets another number of replicas of each key.

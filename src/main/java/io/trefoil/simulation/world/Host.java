@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Machine;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Sink;
+import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
@@ -48,6 +49,12 @@ public final class Host {
 
   /// The last copy of the disk, if one was made.
   Optional<VirtualDisk> copy = Optional.empty();
+
+  /// Its volume, while that is not mounted.
+  Optional<VirtualDisk> unmounted = Optional.empty();
+
+  /// The policy that its node is configured with; empty for that of all others.
+  Optional<MapPolicy> policy = Optional.empty();
 
   /// The seeds that its node is configured with; empty for those of all others.
   Optional<List<Host>> seeds = Optional.empty();
@@ -142,6 +149,11 @@ public final class Host {
   /// The last copy of its data directory, if one was made.
   public Optional<VirtualDisk> copy() {
     return copy;
+  }
+
+  /// Whether its process uses another folder in place of its volume.
+  public boolean isUnmounted() {
+    return unmounted.isPresent();
   }
 
   /// Its clock.

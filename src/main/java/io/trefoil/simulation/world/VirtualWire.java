@@ -77,6 +77,10 @@ public final class VirtualWire {
     fields.put("RestoreState.phase", new NewerField(13, false));
     fields.put("RestoreState.replaces", new NewerField(13, false));
     fields.put("GenesisPromised.awaits_restore", new NewerField(13, true));
+    fields.put("MapMessage.force", new NewerField(14, true));
+    fields.put("Force.number", new NewerField(14, true));
+    fields.put("Force.given_up", new NewerField(14, true));
+    fields.put("Force.nonce", new NewerField(14, true));
     return Collections.unmodifiableMap(fields);
   }
 

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
+import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -258,6 +259,11 @@ public final class World {
     host.seeds = Optional.of(seeds.stream().map(hosts::get).toList());
   }
 
+  /// Gives a host another policy than the rest, from its next start.
+  public void setPolicy(Host host, MapPolicy policy) {
+    host.policy = Optional.of(policy);
+  }
+
   /// Chooses the release that a host runs, from its next start.
   public void setRelease(Host host, Release release) {
     host.release = release;
@@ -276,6 +282,8 @@ public final class World {
       case Fault.ColdStart(int host, int factor, Duration lasting) ->
           startCold(hosts.get(host), factor, lasting);
       case Fault.Wipe(int host) -> startOn(new VirtualDisk(drawIdentity()), hosts.get(host));
+      case Fault.Unmount(List<Integer> some) -> some.forEach(host -> unmount(hosts.get(host)));
+      case Fault.Remount(int host) -> remount(hosts.get(host));
       case Fault.Copy(int host) -> hosts.get(host).copy = Optional.of(hosts.get(host).disk.copy());
       case Fault.Restore(int host) ->
           hosts.get(host).copy.ifPresent(copy -> startOn(copy.copy(), hosts.get(host)));
@@ -334,9 +342,11 @@ public final class World {
 
   private void submit(String name, MemberStatus status) {
     submit(
-        status == MemberStatus.LEAVING
-            ? new Command.Decommission(++asked, name)
-            : new Command.Recommission(++asked, name));
+        switch (status) {
+          case ACTIVE -> new Command.Recommission(++asked, name);
+          case LEAVING -> new Command.Decommission(++asked, name);
+          case EVICTED, LOST -> new Command.GiveUp(++asked, name);
+        });
   }
 
   /// Gives an admin command to the first node that runs.
@@ -370,6 +380,16 @@ public final class World {
     eventLoop.crash(host);
     host.disk = disk;
     start(host);
+  }
+
+  private void unmount(Host host) {
+    host.unmounted = Optional.of(host.disk);
+    startOn(new VirtualDisk(drawIdentity()), host);
+  }
+
+  private void remount(Host host) {
+    host.unmounted.ifPresent(volume -> startOn(volume, host));
+    host.unmounted = Optional.empty();
   }
 
   private void cloneTo(Host host, Host original) {

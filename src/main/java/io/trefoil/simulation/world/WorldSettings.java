@@ -242,7 +242,7 @@ public record WorldSettings(
         production ? RegisterMemory.DEFAULT : memory(),
         WatchMemory.LARGEST,
         MembershipSettings.DEFAULT,
-        policy,
+        host.policy.orElse(policy),
         copyPolicy,
         Duration.ofSeconds(90),
         Duration.ZERO);

@@ -86,6 +86,7 @@ class OperatorResourceTest extends ApiTest {
         view.waitingFor(),
         view.outage(),
         view.forcedEpoch(),
+        Optional.empty(),
         view.damaged(),
         view.damagedAt(),
         view.outdated(),

@@ -560,7 +560,7 @@ final class MapMachineTest {
     return new MapMachine(
         SELF,
         FOUNDING,
-        MapPolicy.DEFAULT,
+        MapPolicy.DEFAULT.with(MapPolicy.MajorityLoss.SURVIVOR),
         new PersistedVotes(vote, CouncilVote.NONE, List.of()),
         map,
         neighbours,

@@ -221,11 +221,18 @@ final class OperatorTest {
     network.site(2).down = Presence.UNREACHABLE;
     network.site(2).crash();
     network.site(3).crash();
-    network.run(2_000);
-    assertRefused(
-        network.site(1),
-        ids(network, 2, 3),
-        "the council still has its majority; lost members: 1 of 3");
+    network.run(12_000);
+    network.site(2).start();
+    network.run(1_000);
+    network.site(2).crash();
+    network.site(1).command(new Command.ForceCouncil(5, ids(network, 2, 3)));
+    network.run(8_000);
+    network.site(2).start();
+    network.run(20_000);
+
+    var refusal = Optional.of("the council still has its majority; lost members: 1 of 3");
+    assertTrue(network.site(1).events.contains(new Event.CommandAnswered(5, refusal)));
+    assertEquals(0, map(network.site(1)).forced());
   }
 
   @Test

@@ -64,6 +64,21 @@ class ClusterSummaryTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "5,    3, Writes may have been lost, 1",
+    "600,  0, Writes may have been lost, 1",
+    "600,  3, Requests are failing,      2",
+    "3600, 0, All 3 members are alive,   0"
+  })
+  void aForcedRecoveryIsReportedForAnHourAndExplainsTheFailuresBeforeIt(
+      long seconds, int failed, String beginning, int problems) {
+    secondsSinceForced = Optional.of(seconds);
+    var summary = summary(List.of(idle(1), loaded(2, 0, 0, failed, 0.01), idle(3)), 0, 0);
+    assertTrue(summary.message().startsWith(beginning), summary.message());
+    assertEquals(problems, summary.problems().size());
+  }
+
+  @ParameterizedTest
   @CsvSource({"a a a a, ok", "a a b b, warning", "a a b c, ok"})
   void twoZonesAreAWarning(String zones, String level) {
     List<ClusterView.Member> members = new ArrayList<>();
@@ -88,6 +103,7 @@ class ClusterSummaryTest {
         summary(List.of(idle(1), idle(2), evicted), 0, 0).advice());
   }
 
+  private Optional<Long> secondsSinceForced = Optional.empty();
   private boolean isCloned;
   private List<String> damagedAt = List.of();
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
@@ -356,6 +372,7 @@ class ClusterSummaryTest {
             List.of(),
             Optional.empty(),
             0,
+            secondsSinceForced,
             List.of(),
             damagedAt,
             List.of(),

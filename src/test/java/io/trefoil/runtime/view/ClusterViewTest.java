@@ -65,6 +65,7 @@ class ClusterViewTest {
             List.of(),
             Optional.empty(),
             0,
+            Optional.empty(),
             List.of(7),
             List.of("n1"),
             List.of(),

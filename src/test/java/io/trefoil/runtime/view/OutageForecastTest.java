@@ -8,6 +8,7 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
@@ -29,14 +30,14 @@ class OutageForecastTest {
   }
 
   @Test
-  void theMessageHasShareNamesTimeCommandAndRisk() {
+  void theMessageHasShareNamesAndRisk() {
     Outage outage = outage(1, 2).orElseThrow();
-    assertEquals(Optional.of(599L), outage.secondsLeft());
+    assertEquals(Optional.empty(), outage.secondsLeft());
+    assertEquals(List.of("trefoil decommission n1 n2 --lost"), outage.commands());
+    assertEquals(List.of("n2"), outage.emptied());
     assertEquals(
-        "25 % of the keys wait for n1 and n2 until enough of them return, or for about"
-            + " 10 min more, when the remaining replicas go on alone; 'trefoil decommission"
-            + " n1 --lost && trefoil decommission n2 --lost' ends the wait now,"
-            + " but writes that only they have are then lost for good.",
+        "25 % of the keys wait for n1 and n2 until enough of them return. Going on without them"
+            + " can lose their last writes, which the other replicas may lack.",
         outage.message());
   }
 
@@ -45,7 +46,7 @@ class OutageForecastTest {
     Outage outage = outage(1, 2, 5).orElseThrow();
     assertEquals(1, outage.share());
     assertEquals(Optional.empty(), outage.secondsLeft());
-    assertEquals(List.of("trefoil council force --give-up n1,n2,n5"), outage.commands());
+    assertEquals(List.of("trefoil council force --give-up n1,n2,n5 --yes"), outage.commands());
   }
 
   @Test
@@ -59,26 +60,24 @@ class OutageForecastTest {
   void noCommandHelpsKeysWithoutAReplica() {
     assertEquals(List.of(), outage(6, 7, 8).orElseThrow().commands());
     assertTrue(
-        outage(1, 2, 6, 7, 8).orElseThrow().message().contains("25 % of the keys have none"));
+        outage(1, 2, 6, 7, 8)
+            .orElseThrow()
+            .message()
+            .contains("25 % of the keys have no other replica"));
   }
 
   @Test
-  void noCommandHelpsAClusterThatIsSetToWait() {
-    policy =
-        new MapPolicy(
-            policy.evictionDelay(),
-            policy.seatDelay(),
-            policy.lease(),
-            MajorityLoss.WAIT,
-            policy.survivorAfter(),
-            1);
+  void underSurvivorTheWaitEndsByItself() {
+    policy = policy.with(MajorityLoss.SURVIVOR);
     Outage outage = outage(1, 2).orElseThrow();
-    assertEquals(Optional.empty(), outage.secondsLeft());
-    assertEquals(List.of(), outage.commands());
+    assertEquals(Optional.of(599L), outage.secondsLeft());
+    assertEquals(List.of("trefoil decommission n1 n2 --lost"), outage.commands());
+    assertTrue(outage.message().contains("for about 10 min more"), outage.message());
   }
 
   @Test
   void waitsThatEndByThemselvesAreActivities() {
+    policy = policy.with(MajorityLoss.SURVIVOR);
     assertEquals(List.of("eviction 3/30"), waits(3));
     assertEquals(List.of("recovery 1/600", "eviction 1/30", "eviction 2/30"), waits(1, 2));
     assertEquals(List.of(), waits(1, 2, 5));
@@ -110,7 +109,13 @@ class OutageForecastTest {
             middle.moving(2, ids(4, 5, 8)));
     var map = new ClusterMap(1, 2, new Partitions(4), 3, 1, members, ids(1, 2, 3, 4, 5), sets);
     return new OutageForecast(
-        map, policy, node -> !ids(dead).contains(node), node -> Duration.ofSeconds(node.bits()));
+        map.withVersion(ClusterVersion.NEWEST),
+        policy,
+        new OutageForecast.Observations(
+            node -> !ids(dead).contains(node),
+            node -> Duration.ofSeconds(node.bits()),
+            List.of("n2", "n9"),
+            true));
   }
 
   private static List<NodeId> ids(long... numbers) {

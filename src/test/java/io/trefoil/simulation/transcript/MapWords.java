@@ -53,6 +53,7 @@ record MapWords(Names names) {
       case MapMessage.Answered m -> "Answered " + m.number() + m.refusal().orElse("");
       case MapMessage.Replicate m -> "Replicate " + m.number() + ": " + m.replicas();
       case MapMessage.Open m -> "Open " + m.number();
+      case MapMessage.Force m -> "Force " + m.number();
       case MapMessage.MayStop m -> "MayStop " + m.number() + ": " + m.name();
       case MapMessage.Survey m -> "Survey " + m.number() + " of " + m.partition();
       case MapMessage.Surveyed m -> "Surveyed " + m.number() + " " + m.nodeUsages() + m.complete();

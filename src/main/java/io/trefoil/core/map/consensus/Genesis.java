@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMessage.Advanced;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
 import io.trefoil.core.map.protocol.MapMessage.Decided;
+import io.trefoil.core.map.protocol.MapMessage.Force;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccept;
 import io.trefoil.core.map.protocol.MapMessage.GenesisAccepted;
 import io.trefoil.core.map.protocol.MapMessage.GenesisOutbid;
@@ -194,6 +195,7 @@ public final class Genesis {
           ChangeStatus _,
           Replicate _,
           Open _,
+          Force _,
           MayStop _,
           Survey _,
           Surveyed _,

@@ -4,7 +4,6 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import java.util.Collection;
@@ -46,7 +45,6 @@ import java.util.stream.IntStream;
 public final class LeaseGrants {
 
   private final long leaseNanos;
-  private final boolean forces;
   private final Set<Rule> rules;
 
   /// When each node last got a lease, the earliest first.
@@ -72,7 +70,6 @@ public final class LeaseGrants {
   public LeaseGrants(MapPolicy policy, Set<Rule> rules) {
     this.rules = rules;
     leaseNanos = policy.lease().toNanos();
-    forces = policy.onMajorityLoss() == MajorityLoss.SURVIVOR;
   }
 
   /// A map came into force, or was in force when this node started. Between two maps that do not
@@ -137,11 +134,10 @@ public final class LeaseGrants {
     return excluded.contains(node) && nanos - excludedNanos < leaseNanos / 4;
   }
 
-  /// Whether a partition may be forced to go on without these nodes: the policy allows that, and
-  /// they certainly hold no lease from this member, not even one from before its restart.
+  /// Whether a partition may be forced to go on without these nodes: they certainly hold no lease
+  /// from this member, not even one from before its restart.
   public boolean areSilent(Collection<NodeId> nodes, long nanos) {
-    boolean outlasts = rules.contains(Rule.OUTLAST_LEASES);
-    return forces && (!outlasts || haveLapsed(nodes, nanos));
+    return !rules.contains(Rule.OUTLAST_LEASES) || haveLapsed(nodes, nanos);
   }
 
   /// Whether a node certainly holds no lease from this member, not even one that was granted before

@@ -17,7 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.function.ToLongBiFunction;
 
 /// The commands that an operator gave to this node. Each one is sent to the steward again until
 /// there is an answer.
@@ -27,11 +28,17 @@ public final class AdminCommandClient {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Outbox outbox;
-  private final ToLongFunction<NodeId> nonces;
+  private final ToLongBiFunction<NodeId, MapTurn> nonces;
+  private final Function<Command, Optional<NodeId>> recipient;
   private final TreeMap<Long, Given> open = new TreeMap<>();
 
   /// @param nonces the nonce that a council member gave to this node; 0 for none
-  public AdminCommandClient(Outbox outbox, ToLongFunction<NodeId> nonces) {
+  /// @param recipient the node that carries a command out; empty while it is not known
+  public AdminCommandClient(
+      Outbox outbox,
+      ToLongBiFunction<NodeId, MapTurn> nonces,
+      Function<Command, Optional<NodeId>> recipient) {
+    this.recipient = recipient;
     this.outbox = outbox;
     this.nonces = nonces;
   }
@@ -44,13 +51,19 @@ public final class AdminCommandClient {
   }
 
   /// Sends a command to the steward. If no steward is known yet, [#round] sends it later.
-  public void give(Command.OfSteward command, Optional<NodeId> steward, MapTurn turn) {
+  public void give(Command.OfSteward command, MapTurn turn) {
     open.put(command.number(), new Given(command, turn.nanos()));
-    steward.ifPresent(node -> outbox.send(node, message(command, node), turn));
+    send(command, turn);
   }
 
-  private MapMessage message(Command.OfSteward command, NodeId steward) {
-    long nonce = nonces.applyAsLong(steward);
+  private void send(Command.OfSteward command, MapTurn turn) {
+    recipient
+        .apply(command)
+        .ifPresent(
+            node -> outbox.send(node, message(command, nonces.applyAsLong(node, turn)), turn));
+  }
+
+  private static MapMessage message(Command.OfSteward command, long nonce) {
     return switch (command) {
       case Command.Decommission(long number, var name) ->
           new ChangeStatus(number, name, MemberStatus.LEAVING, nonce);
@@ -61,6 +74,8 @@ public final class AdminCommandClient {
       case Command.SetReplication(long number, int replicas) ->
           new Replicate(number, replicas, nonce);
       case Command.Open(long number, long replaces) -> new MapMessage.Open(number, replaces, nonce);
+      case Command.ForceCouncil(long number, var givenUp) ->
+          new MapMessage.Force(number, givenUp, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->
           new MayStop(number, name, nonce, isDryRun);
       case Command.Survey(long number, int partition, boolean withConditions) ->
@@ -69,13 +84,13 @@ public final class AdminCommandClient {
   }
 
   /// Sends unanswered commands again. A command that is too old is answered with a refusal.
-  public void round(Optional<NodeId> steward, MapTurn turn) {
+  public void round(MapTurn turn) {
     for (var entry : new ArrayList<>(open.entrySet())) {
       var given = entry.getValue();
       if (turn.nanos() - given.sinceNanos > TIMEOUT.toNanos()) {
         answered(new Answered(entry.getKey(), unanswered()), turn);
       } else {
-        steward.ifPresent(node -> outbox.send(node, message(given.command, node), turn));
+        send(given.command, turn);
       }
     }
   }

@@ -22,6 +22,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
+import io.trefoil.core.map.protocol.MapMessage.Force;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.OfCouncil;
 import io.trefoil.core.map.protocol.MapMessage.Open;
@@ -317,6 +318,21 @@ public final class Council {
         turn);
   }
 
+  /// Answers a command that replaces the council. This node need not be the steward for that.
+  ///
+  /// @param first carries the command out; empty while it is under way
+  public void adminCommand(
+      Peer from, Force command, Supplier<Optional<Answered>> first, MapTurn turn) {
+    if (isAnswered(List.of(command.nonce()), turn)) {
+      answerOnce(from, command.number(), first, turn);
+    }
+  }
+
+  /// The nonce that an admin command to this node must show.
+  public long nonce(MapTurn turn) {
+    return nonce.current(turn.nanos());
+  }
+
   /// Answers whether a member may be stopped for a while.
   public void mayStop(Peer from, MayStop question, MapTurn turn) {
     answer(
@@ -353,9 +369,13 @@ public final class Council {
   private void answer(
       Peer from, long number, long shown, Supplier<Optional<Answered>> first, MapTurn turn) {
     boolean isSteward = map.isPresent() && steward(map.get()).equals(self);
-    if (!isSteward || !isAnswered(List.of(shown), turn)) {
-      return;
+    if (isSteward && isAnswered(List.of(shown), turn)) {
+      answerOnce(from, number, first, turn);
     }
+  }
+
+  private void answerOnce(
+      Peer from, long number, Supplier<Optional<Answered>> first, MapTurn turn) {
     answeredCommands
         .answer(from.id(), number, first, turn.nanos())
         .ifPresent(answer -> outbox.answer(from, answer, turn));

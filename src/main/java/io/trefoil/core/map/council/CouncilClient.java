@@ -279,9 +279,9 @@ public final class CouncilClient {
     return shown == own || shown < own && isAlone(turn);
   }
 
-  /// Whether there is no other member, or this node has waited long enough for the others.
+  /// Whether all other members are given up, or this node has waited long enough for the others.
   private boolean isAlone(MapTurn turn) {
-    return map.orElseThrow().members().size() == 1
+    return map.orElseThrow().members().stream().allMatch(m -> m.id().equals(self) || m.isLost())
         || aloneAfter.filter(time -> hasRunFor(time, turn)).isPresent();
   }
 

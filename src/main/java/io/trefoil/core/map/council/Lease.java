@@ -2,7 +2,6 @@ package io.trefoil.core.map.council;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.NodeId;
 import java.util.List;
 import java.util.TreeMap;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 public final class Lease {
 
   private final long lengthNanos;
-  private final boolean needed;
   private final TreeMap<NodeId, ReceivedGrant> grants = new TreeMap<>();
 
   /// @param nanos when this node asked for it
@@ -32,7 +30,6 @@ public final class Lease {
 
   public Lease(MapPolicy policy) {
     lengthNanos = policy.lease().toNanos();
-    needed = policy.onMajorityLoss() == MajorityLoss.SURVIVOR;
   }
 
   /// A council member granted a lease.
@@ -58,6 +55,6 @@ public final class Lease {
         granting++;
       }
     }
-    return !needed || granting * 2 > council.size();
+    return granting * 2 > council.size();
   }
 }

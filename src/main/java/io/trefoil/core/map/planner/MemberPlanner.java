@@ -34,7 +34,7 @@ final class MemberPlanner {
     input.map().members().forEach(members::put);
     for (MapMember alive : snapshot.alive()) {
       if (mayJoin(alive, input) && !mayBeClone(alive, input)) {
-        admit(alive, members, snapshot);
+        admit(alive, members, input);
       }
     }
     members.byId.replaceAll((_, member) -> member.with(status(member, members, input)));
@@ -86,18 +86,38 @@ final class MemberPlanner {
   }
 
   /// Adds a node that is alive, or updates what it says about itself. A new node replaces a member
-  /// of the same name at once if that member is not alive.
-  private static void admit(MapMember seen, Members members, LivenessSnapshot snapshot) {
+  /// of the same name at once, unless that member is alive or [#isIndispensable].
+  ///
+  /// The replaced member is only evicted. Its machine may have started without its volume, so its
+  /// disk can still return with writes that no other node has.
+  private static void admit(MapMember seen, Members members, PlannerInput input) {
     var known = members.byId.get(seen.id());
     var namesakes =
         members.named(seen.name()).stream().filter(m -> !m.id().equals(seen.id())).toList();
     if (known != null) {
       var name = namesakes.isEmpty() ? seen.name() : known.name();
       members.put(updated(known, seen, name));
-    } else if (namesakes.stream().noneMatch(m -> snapshot.isAlive(m.id()))) {
-      namesakes.forEach(m -> members.put(m.with(MemberStatus.LOST)));
+    } else if (namesakes.stream()
+        .noneMatch(m -> input.snapshot().isAlive(m.id()) || isIndispensable(m, input))) {
+      namesakes.stream()
+          .filter(m -> !m.status().isGone())
+          .forEach(m -> members.put(m.with(MemberStatus.EVICTED)));
       members.put(seen.with(MemberStatus.ACTIVE).joining(true));
     }
+  }
+
+  /// Whether a partition without a majority waits for a member. Then several members are away, and
+  /// their machines may all run without their volumes. If the empty nodes there became members,
+  /// some partitions would move to two of them, and lose their majority when the volumes are
+  /// mounted.
+  private static boolean isIndispensable(MapMember member, PlannerInput input) {
+    return member.status() != MemberStatus.LOST
+        && input.map().replicaSets().stream()
+            .map(ReplicaSet::old)
+            .filter(voters -> voters.contains(member.id()))
+            .anyMatch(
+                voters ->
+                    voters.stream().filter(input.snapshot()::isAlive).count() * 2 <= voters.size());
   }
 
   private static MapMember updated(MapMember known, MapMember seen, String name) {
@@ -114,7 +134,7 @@ final class MemberPlanner {
   private MemberStatus status(MapMember member, Members members, PlannerInput input) {
     var snapshot = input.snapshot();
     var wanted = input.commands().getOrDefault(member.name(), member.status());
-    if (wanted == MemberStatus.LOST && snapshot.isAwayFor(member.id(), Duration.ZERO)) {
+    if (wanted == MemberStatus.LOST && !snapshot.isAlive(member.id())) {
       return MemberStatus.LOST;
     }
     return switch (member.status()) {

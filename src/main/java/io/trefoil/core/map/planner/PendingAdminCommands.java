@@ -46,12 +46,14 @@ public final class PendingAdminCommands {
 
   /// @param subject what the command is about, as a refusal names it
   /// @param wanted what shall become of that
+  /// @param members as from [#givenUp]
   /// @param isReplaced whether another command about the subject has come since
-  private record Heard(String subject, String wanted, long nanos, boolean isReplaced) {
+  private record Heard(
+      String subject, String wanted, List<NodeId> members, long nanos, boolean isReplaced) {
 
     Heard before(Heard later) {
       boolean differs = subject.equals(later.subject) && !wanted.equals(later.wanted);
-      return new Heard(subject, wanted, nanos, isReplaced || differs);
+      return new Heard(subject, wanted, members, nanos, isReplaced || differs);
     }
   }
 
@@ -93,18 +95,19 @@ public final class PendingAdminCommands {
   public Optional<Answered> heard(
       NodeId by, ChangeStatus command, ClusterMap map, LivenessSnapshot snapshot, long nanos) {
     var given = new Given(by, command.number());
-    boolean isNew = !heard.containsKey(given);
-    if (isNew && heard.size() >= MAX_PENDING) {
+    if (!heard.containsKey(given) && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
-    boolean isFulfilled = isFulfilled(command, map, isNew);
+    List<NodeId> members = givenUp(given, command.name(), map, snapshot);
+    boolean isFulfilled = isFulfilled(command, members, map);
     var refusal =
         replacement(given)
             .or(() -> isFulfilled ? Optional.empty() : refusal(command, map, snapshot));
     if (refusal.isPresent()) {
       return Optional.of(new Answered(command.number(), refusal));
     }
-    remember(given, new Heard(quoted(command.name()), command.status().name(), nanos, false));
+    remember(
+        given, new Heard(quoted(command.name()), command.status().name(), members, nanos, false));
     if (isFulfilled) {
       byName.remove(command.name());
       return Optional.of(new Answered(command.number(), Optional.empty()));
@@ -129,7 +132,8 @@ public final class PendingAdminCommands {
     if (refusal.isPresent()) {
       return Optional.of(new Answered(command.number(), refusal));
     }
-    remember(given, new Heard(REPLICAS, Integer.toString(command.replicas()), nanos, false));
+    remember(
+        given, new Heard(REPLICAS, Integer.toString(command.replicas()), List.of(), nanos, false));
     replicas = isFulfilled ? OptionalInt.empty() : OptionalInt.of(command.replicas());
     return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
   }
@@ -144,7 +148,7 @@ public final class PendingAdminCommands {
     if (refusal.isPresent()) {
       return Optional.of(new Answered(command.number(), refusal));
     }
-    remember(given, new Heard(OPENING, Long.toString(command.replaces()), nanos, false));
+    remember(given, new Heard(OPENING, Long.toString(command.replaces()), List.of(), nanos, false));
     boolean isFulfilled = map.restoreState().opened(command.replaces()).equals(map.restoreState());
     opening = Optional.of(command).filter(_ -> !isFulfilled);
     return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
@@ -188,13 +192,20 @@ public final class PendingAdminCommands {
         : Optional.of(away + " members are away; start them, or wait until they are evicted");
   }
 
+  /// The members that a command gives up: those with its name that were away when it first came. A
+  /// running node with the name has replaced such a member, or the other way round.
+  private List<NodeId> givenUp(
+      Given given, String name, ClusterMap map, LivenessSnapshot snapshot) {
+    return heard.containsKey(given)
+        ? heard.get(given).members
+        : named(name, map).stream().map(MapMember::id).filter(id -> !snapshot.isAlive(id)).toList();
+  }
+
   /// A member that was given up may have left the map at once, because it held nothing.
-  private static boolean isFulfilled(ChangeStatus command, ClusterMap map, boolean isNew) {
-    var members = named(command.name(), map);
+  private static boolean isFulfilled(ChangeStatus command, List<NodeId> givenUp, ClusterMap map) {
     return command.status() == MemberStatus.LOST
-        ? members.stream().allMatch(m -> m.status() == MemberStatus.LOST)
-            && !(members.isEmpty() && isNew)
-        : members.stream().anyMatch(m -> m.status() == command.status());
+        ? map.hasGivenUp(givenUp)
+        : named(command.name(), map).stream().anyMatch(m -> m.status() == command.status());
   }
 
   private static List<MapMember> named(String name, ClusterMap map) {
@@ -232,7 +243,7 @@ public final class PendingAdminCommands {
     if (members.isEmpty()) {
       return unknown(name);
     }
-    return members.stream().allMatch(m -> snapshot.isAwayFor(m.id(), Duration.ZERO))
+    return members.stream().anyMatch(m -> !snapshot.isAlive(m.id()))
         ? Optional.empty()
         : Optional.of("'" + name + "' is not dead");
   }

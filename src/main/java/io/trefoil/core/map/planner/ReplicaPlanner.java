@@ -3,11 +3,11 @@ package io.trefoil.core.map.planner;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.ReplicaSet.Absent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -52,6 +52,7 @@ final class ReplicaPlanner {
     private final long epoch;
     private final TreeMap<NodeId, MemberStatus> statuses = new TreeMap<>();
     private final List<List<NodeId>> wanted;
+    private final Optional<Duration> survivorAfter;
 
     /// The joining members that have a full disk, or have been dead for some seconds.
     private final List<NodeId> blocked;
@@ -59,6 +60,7 @@ final class ReplicaPlanner {
     Plan(PlannerInput input, List<MapMember> members) {
       this.input = input;
       this.epoch = input.map().epoch() + 1;
+      this.survivorAfter = policy.survivorAfter(input.map());
       this.wanted = targets.of(input.map(), members);
       members.forEach(member -> statuses.put(member.id(), status(member)));
       var snapshot = input.snapshot();
@@ -133,7 +135,7 @@ final class ReplicaPlanner {
         return set.readmitting(epoch, damaged.get(), target(partition, set));
       }
       var sound = soundInstead(partition, set);
-      if (!sound.isEmpty() && policy.onMajorityLoss() == MajorityLoss.SURVIVOR) {
+      if (!sound.isEmpty()) {
         return goOnWith(sound, partition, set);
       }
       if (set.isMoving()
@@ -259,10 +261,11 @@ final class ReplicaPlanner {
 
     /// Continues with the voters that are left, if they are alive, the others certainly hold no
     /// lease, and no majority can return with its disks
-    /// (`MapPlannerTest.theSurvivorWaitsUntilTheOthersHaveSurelyFallenSilent`). If the replicas of
-    /// all voters are lost or damaged, their successors continue. If only those that are left have
-    /// damaged replicas, or cannot vote because their disks are outdated, the partition waits for
-    /// the others.
+    /// (`MapPlannerTest.theSurvivorWaitsUntilTheOthersHaveSurelyFallenSilent`). Without a timer, an
+    /// operator must have given up each voter that is left out. If the replicas of all voters are
+    /// lost or damaged, their successors continue. If only those that are left have damaged
+    /// replicas, or cannot vote because their disks are outdated, the partition waits for the
+    /// others.
     private ReplicaSet survive(int partition, ReplicaSet set) {
       var left = hasNone(set.old(), partition, set) ? successors(partition, set) : left(set);
       var lost =
@@ -271,11 +274,11 @@ final class ReplicaPlanner {
               .toList();
       long returning = set.old().stream().filter(node -> !isLostForGood(node)).count();
       boolean survivable =
-          policy.onMajorityLoss() == MajorityLoss.SURVIVOR
-              && !hasNone(left, partition, set)
+          !hasNone(left, partition, set)
               && left.stream().noneMatch(input.outdated())
               && left.stream().allMatch(input.snapshot()::isAlive)
               && !isMajority(returning, set.old())
+              && (survivorAfter.isPresent() || lost.stream().allMatch(this::isLostForGood))
               && input.silent().test(lost);
       return survivable ? goOnWith(left, partition, set) : set;
     }
@@ -338,7 +341,7 @@ final class ReplicaPlanner {
     /// Whether a node is not expected to return with its disk.
     private boolean isLostForGood(NodeId node) {
       return statuses.get(node) == MemberStatus.LOST && !input.snapshot().isAlive(node)
-          || input.snapshot().isAwayFor(node, policy.survivorAfter());
+          || survivorAfter.filter(time -> input.snapshot().isAwayFor(node, time)).isPresent();
     }
 
     private boolean isDue(int partition, ReplicaSet set) {

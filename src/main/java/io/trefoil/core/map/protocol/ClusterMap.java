@@ -126,6 +126,12 @@ public record ClusterMap(
     return member(id).isPresent();
   }
 
+  /// Whether there are such nodes, and each is given up or no longer a member.
+  public boolean hasGivenUp(List<NodeId> nodes) {
+    return !nodes.isEmpty()
+        && nodes.stream().flatMap(node -> member(node).stream()).allMatch(MapMember::isLost);
+  }
+
   /// Whether a node votes anywhere: on the council, or for any partition.
   public boolean hasVote(NodeId id) {
     return council.contains(id) || replicaSets.stream().anyMatch(set -> set.contains(id));

@@ -28,6 +28,11 @@ public record MapMember(
     return new MapMember(id, name, zone, weight, address, MemberStatus.ACTIVE, false);
   }
 
+  /// Whether an operator has given its disk up.
+  public boolean isLost() {
+    return status == MemberStatus.LOST;
+  }
+
   /// The same member with another status.
   public MapMember with(MemberStatus other) {
     return new MapMember(id, name, zone, weight, address, other, isJoining);

@@ -209,6 +209,14 @@ public sealed interface MapMessage {
   /// @param nonce as in [ChangeStatus]
   record Open(long number, long replaces, long nonce) implements MapMessage {}
 
+  /// For an operator: replace the council. A member sends this to itself, any other node to the
+  /// steward.
+  ///
+  /// @param number counts the sender's commands
+  /// @param givenUp the members whose disks are lost
+  /// @param nonce as in [ChangeStatus]
+  record Force(long number, List<NodeId> givenUp, long nonce) implements MapMessage {}
+
   /// To the steward, for an operator: may this member be stopped for a while?
   ///
   /// @param number counts the sender's commands
@@ -239,7 +247,7 @@ public sealed interface MapMessage {
       List<PartitionCondition> conditions)
       implements MapMessage {}
 
-  /// Answers [ChangeStatus], [Replicate], [Open] and [MayStop].
+  /// Answers [ChangeStatus], [Replicate], [Open], [Force] and [MayStop].
   ///
   /// @param refusal the message of a refusal; empty when a map has fulfilled the admin command
   record Answered(long number, Optional<String> refusal) implements MapMessage {}

@@ -2,6 +2,7 @@ package io.trefoil.core.map.protocol;
 
 import io.trefoil.core.model.Check;
 import java.time.Duration;
+import java.util.Optional;
 
 /// The operator's settings for changes of the map.
 ///
@@ -30,14 +31,32 @@ public record MapPolicy(
           Duration.ofSeconds(30),
           Duration.ofSeconds(5),
           Duration.ofSeconds(10),
-          MajorityLoss.SURVIVOR,
+          MajorityLoss.WAIT,
           Duration.ofMinutes(10),
           512);
+
+  /// The cluster version from which every node votes only with a lease.
+  private static final int LEASES_VERSION = 14;
 
   /// Refuses an eviction delay that is not longer than the lease.
   public MapPolicy {
     Check.that(evictionDelay.compareTo(lease) > 0, "the eviction delay is longer than the lease");
     Check.that(movesAtOnce >= 1, "at least one partition moves at a time");
+  }
+
+  /// How long most voters of a partition must be dead before the rest goes on without an operator's
+  /// command; empty if it never does.
+  ///
+  /// Before version 14, a node that is set to [MajorityLoss#WAIT] votes without a lease, and no
+  /// other node knows its setting. Behind a broken network it would go on serving the partition.
+  public Optional<Duration> survivorAfter(ClusterMap map) {
+    return Optional.of(survivorAfter)
+        .filter(_ -> onMajorityLoss == MajorityLoss.SURVIVOR && map.version() >= LEASES_VERSION);
+  }
+
+  /// The same with another choice for partitions that lose their majority.
+  public MapPolicy with(MajorityLoss choice) {
+    return new MapPolicy(evictionDelay, seatDelay, lease, choice, survivorAfter, movesAtOnce);
   }
 
   /// What happens to a partition if most of its voters are evicted.
@@ -46,7 +65,7 @@ public record MapPolicy(
     /// others. Writes that only the evicted voters had are missing until these return with their
     /// disks. The partition is marked as forced.
     SURVIVOR,
-    /// The partition waits until enough of them return.
+    /// The partition waits until enough of them return, or an operator gives them up.
     WAIT
   }
 }

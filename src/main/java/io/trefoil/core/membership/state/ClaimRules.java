@@ -1,6 +1,5 @@
 package io.trefoil.core.membership.state;
 
-import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.membership.protocol.Claim;
@@ -103,15 +102,14 @@ public final class ClaimRules {
     adopt(held, held.accusedBy(context.ownClaim.id(), MemberState.DEAD), ClaimSource.SUBJECT, turn);
   }
 
-  /// The operator declared that a member will never return. A suspect that was silent for long
-  /// enough is then declared dead, also by an isolated node. An isolated node declares no member
-  /// dead by itself, so without this rule it would stay isolated for ever once all others have
-  /// stopped.
+  /// The operator declared that a member will never return. If it is suspect or has announced a
+  /// restart, it is then declared dead, also by an isolated node. An isolated node declares no
+  /// member dead by itself, so without this rule it would stay isolated for ever once all others
+  /// have stopped.
   public void giveUp(NodeId member, MembershipTurn turn) {
     Claim held = context.table.get(member);
-    boolean isSilent =
-        unreachableNanos(member, turn.nanos()) >= Command.ForceCouncil.SILENCE.toNanos();
-    if (held != null && held.state() == MemberState.SUSPECT && isSilent) {
+    if (held != null
+        && (held.state() == MemberState.SUSPECT || held.state() == MemberState.RESTARTING)) {
       declareDead(held, turn);
     }
   }

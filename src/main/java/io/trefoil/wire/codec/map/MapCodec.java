@@ -70,6 +70,7 @@ public final class MapCodec {
       case Answered answered -> wire.setAnswered(encode(answered));
       case Replicate command -> wire.setReplicate(SurveyCodec.encode(command));
       case MapMessage.Open command -> wire.setOpen(SurveyCodec.encode(command));
+      case MapMessage.Force command -> wire.setForce(SurveyCodec.encode(command));
       case MayStop question -> wire.setMayStop(SurveyCodec.encode(question));
       case Survey question -> wire.setSurvey(SurveyCodec.encode(question));
       case Surveyed surveyed -> wire.setSurveyed(SurveyCodec.encode(surveyed));
@@ -110,6 +111,7 @@ public final class MapCodec {
       case ANSWERED -> decode(wire.getAnswered());
       case REPLICATE -> SurveyCodec.decode(wire.getReplicate());
       case OPEN -> SurveyCodec.decode(wire.getOpen());
+      case FORCE -> SurveyCodec.decode(wire.getForce());
       case MAY_STOP -> SurveyCodec.decode(wire.getMayStop());
       case SURVEY -> SurveyCodec.decode(wire.getSurvey());
       case SURVEYED -> SurveyCodec.decode(wire.getSurveyed());

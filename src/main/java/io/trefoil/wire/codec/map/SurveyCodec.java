@@ -2,11 +2,13 @@ package io.trefoil.wire.codec.map;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 
+import io.trefoil.core.map.protocol.MapMessage.Force;
 import io.trefoil.core.map.protocol.MapMessage.MayStop;
 import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.map.protocol.MapMessage.Survey;
 import io.trefoil.core.map.protocol.MapMessage.Surveyed;
+import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
 import io.trefoil.core.model.PartitionCondition;
 import io.trefoil.core.ring.Partitions;
@@ -44,6 +46,19 @@ final class SurveyCodec {
 
   static Open decode(MapProto.Open wire) {
     return new Open(wire.getNumber(), wire.getReplaces(), wire.getNonce());
+  }
+
+  static MapProto.Force encode(Force command) {
+    return MapProto.Force.newBuilder()
+        .setNumber(command.number())
+        .addAllGivenUp(command.givenUp().stream().map(NodeId::bits).toList())
+        .setNonce(command.nonce())
+        .build();
+  }
+
+  static Force decode(MapProto.Force wire) throws UndecodableException {
+    unless(wire.getGivenUpCount() <= WireLimits.MEMBERS, "given-up");
+    return new Force(wire.getNumber(), ModelCodec.nodes(wire.getGivenUpList()), wire.getNonce());
   }
 
   static MapProto.MayStop encode(MayStop question) {

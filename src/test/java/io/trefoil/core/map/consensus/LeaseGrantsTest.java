@@ -12,7 +12,6 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
@@ -157,23 +156,6 @@ final class LeaseGrantsTest {
     long almostOver = granted + LEASE * 10 / 9 - 1;
     assertTrue(lease.isHeld(MAP.council(), new Now(almostOver * 9 / 10, 0)));
     assertFalse(grants.permit(FORCED, almostOver * 11 / 10), "the lost node still votes");
-  }
-
-  @Test
-  void underWaitNothingIsForcedEver() {
-    var policy = MapPolicy.DEFAULT;
-    var waiting =
-        new LeaseGrants(
-            new MapPolicy(
-                policy.evictionDelay(),
-                policy.seatDelay(),
-                policy.lease(),
-                MajorityLoss.WAIT,
-                policy.survivorAfter(),
-                policy.movesAtOnce()),
-            Rule.ALL);
-    waiting.inForce(MAP, 0);
-    assertFalse(waiting.permit(FORCED, SURELY * 100));
   }
 
   @Test

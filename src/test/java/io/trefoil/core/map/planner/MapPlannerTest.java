@@ -46,7 +46,7 @@ final class MapPlannerTest {
   private final TreeMap<String, MemberStatus> commands = new TreeMap<>();
   private final Set<NodeId> outdated = new TreeSet<>();
   private final Neighbourhood seen = new Neighbourhood();
-  private MapPolicy policy = MapPolicy.DEFAULT;
+  private MapPolicy policy = MapPolicy.DEFAULT.with(MajorityLoss.SURVIVOR);
   private Set<Rule> rules = Rule.ALL;
   private boolean silent = true;
   private long number;
@@ -124,7 +124,7 @@ final class MapPlannerTest {
     dead(1, Duration.ZERO);
     there(named(9, "node-1"));
     step();
-    assertEquals(MemberStatus.LOST, status(1));
+    assertEquals(MemberStatus.EVICTED, status(1));
     assertEquals(MemberStatus.ACTIVE, status(9));
     assertTrue(map.replicaSets().stream().allMatch(set -> set.target().contains(id(9))));
   }
@@ -386,7 +386,7 @@ final class MapPlannerTest {
   }
 
   @Test
-  void aVoterThatWasForcedOutAndIsReplacedIsNotAwaited() {
+  void aVoterThatWasForcedOutAndIsReplacedIsAwaitedUntilItIsGivenUp() {
     found(6);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(2, policy.survivorAfter());
@@ -397,7 +397,13 @@ final class MapPlannerTest {
     there(named(12, "node-2"));
     there(named(13, "node-3"));
     settle();
+    assertEquals(2, map.replicaSet(0).absent().size());
 
+    commands.put("node-2", MemberStatus.LOST);
+    commands.put("node-3", MemberStatus.LOST);
+    settle();
+
+    assertEquals(MemberStatus.ACTIVE, status(12));
     assertEquals(List.of(), map.replicaSet(0).absent());
     assertFalse(map.contains(id(2)));
   }
@@ -413,7 +419,7 @@ final class MapPlannerTest {
     there(member(2));
     surplus(2);
     dead(1, SHORT);
-    there(named(11, "node-1"));
+    commands.put("node-1", MemberStatus.LOST);
     step();
 
     assertEquals(List.of(id(2)), map.replicaSet(0).old());
@@ -427,9 +433,9 @@ final class MapPlannerTest {
     reports.take(id(node), SampleReports.of(++number, replicaReport), 0);
   }
 
-  /// Its disk is lost: otherwise the node would have come back under its own identity.
+  /// Their machines may have started without their volumes.
   @Test
-  void theSurvivorDoesNotWaitForNodesThatWereReplaced() {
+  void emptyNodesReplaceNoMembersThatAPartitionWaitsFor() {
     found(6);
     map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3))));
     dead(2, SHORT);
@@ -437,7 +443,8 @@ final class MapPlannerTest {
     there(named(12, "node-2"));
     there(named(13, "node-3"));
     step();
-    assertEquals(List.of(id(1)), map.replicaSet(0).old());
+    assertEquals(List.of(id(1), id(2), id(3)), map.replicaSet(0).old());
+    assertFalse(map.contains(id(12)) || map.contains(id(13)));
   }
 
   @Test
@@ -867,12 +874,28 @@ final class MapPlannerTest {
   }
 
   @Test
-  void theSoundReplicaOfTwoWaitsIfTheOperatorSaysSo() {
+  void theSoundReplicaOfTwoGoesOnUnderWaitTooBecauseItHasEveryWrite() {
     policy = waiting();
     found(2);
     behind(1, map.epoch());
     damaged(2, map.epoch());
-    assertEquals(Optional.empty(), next());
+    step();
+    assertEquals(List.of(id(1)), map.replicaSet(0).old());
+  }
+
+  @Test
+  void underWaitEachVoterThatIsLeftOutMustBeGivenUp() {
+    policy = waiting();
+    found(6);
+    map = with(ReplicaSet.of(1, List.of(id(1), id(2), id(3), id(4), id(5))));
+    List.of(2, 3, 4, 5).forEach(node -> dead(node, LONG));
+    List.of(3, 4, 5).forEach(node -> commands.put("node-" + node, MemberStatus.LOST));
+    step();
+    assertEquals(0, map.replicaSet(0).forced());
+
+    commands.put("node-2", MemberStatus.LOST);
+    step();
+    assertEquals(List.of(id(1)), map.replicaSet(0).old());
   }
 
   private static MapPolicy waiting() {
@@ -901,14 +924,16 @@ final class MapPlannerTest {
     all.forEach(this::there);
     map =
         new GenesisSettings(members, new Partitions(16), 3, 8, ClusterVersion.OLDEST, false)
-            .found(5, all);
+            .found(5, all)
+            .withVersion(ClusterVersion.NEWEST);
   }
 
   private ClusterMap with(ReplicaSet set) {
     var sets = new ArrayList<>(map.replicaSets());
     sets.set(0, set);
     return new ClusterMap(
-        5, 2, map.partitions(), 3, map.virtualNodes(), map.members(), map.council(), sets);
+            5, 2, map.partitions(), 3, map.virtualNodes(), map.members(), map.council(), sets)
+        .withVersion(map.version());
   }
 
   private Optional<ClusterMap> next() {
