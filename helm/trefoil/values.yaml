@@ -21,8 +21,8 @@ cluster:
   # the data exists. Empty: NAMESPACE.NAME, which no other release has.
   name: ""
   # -- Number of pods that found the cluster, counted from the first pod. The first cluster map is made when all
-  # of them answer. This is separate from `replicas`, so that scaling restarts no pod. It cannot change for a
-  # release: an upgrade that changes it is refused.
+  # of them answer. This is separate from `replicas`, so that scaling restarts no pod. With 1, up to three pods are
+  # seeds as soon as there are several. An upgrade may raise it from 1; any other change is refused.
   seeds: 3
   # -- The replication factor: with 3 any one pod may fail, with 5 any two, which needs at least five pods. It applies
   # when the cluster is founded, and sets the disruption budget.
@@ -237,7 +237,7 @@ antiAffinity: soft
 # -- For large machines: a pod uses about three cores, so let up to this many share a machine. Each machine is then
 # a zone, instead of `zone.fromLabel`, and the replicas of a key go to different machines. `replicas` must be high
 # enough to need `cluster.replication` machines. If fewer machines are left after a failure, one of them gets two
-# replicas. 0: no limit, and the replicas' placement does not consider machines.
+# replicas. 0: no limit. The replicas of a key then go to different machines, too, wherever there are enough.
 maxPodsPerMachine: 0
 # -- Placement across zones. With whenUnsatisfiable DoNotSchedule a pod waits if its zone would get too many.
 topologySpread:

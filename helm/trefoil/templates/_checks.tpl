@@ -101,7 +101,8 @@
 {{- fail (printf "The StatefulSet of this release is called %s, and with another name the release would begin a new, empty cluster: set fullnameOverride=%s, or keep all earlier values with --reset-then-reuse-values." $called $called) -}}
 {{- end -}}
 {{- $before := get ($existing.metadata.annotations | default dict) "trefoil.io/founders" -}}
-{{- if and $before (ne $before (include "trefoil.checksum" .)) -}}
+{{- $grows := and $own (eq $before "1:") -}}
+{{- if and $before (not $grows) (ne $before (include "trefoil.checksum" .)) -}}
 {{- fail (printf "cluster.seeds or externalSeeds differs from what this release was installed with (%s): different seed lists can found two clusters. Keep it." $before) -}}
 {{- end -}}
 {{- $name := get ($existing.metadata.annotations | default dict) "trefoil.io/cluster" -}}

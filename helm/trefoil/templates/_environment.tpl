@@ -16,6 +16,8 @@
 - name: TREFOIL_NODE_ZONE
   valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ .Values.zone.fromLabel }}']"}}
 {{- end }}
+- name: TREFOIL_NODE_MACHINE
+  valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
 - name: TREFOIL_CLUSTER_NAME
   value: {{ include "trefoil.cluster" . | quote }}
 - name: TREFOIL_CLUSTER_SEEDS

@@ -52,11 +52,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- printf "%s-%d.%s-peers.%s.svc.%s" $name (int .ordinal) $name .root.Release.Namespace .root.Values.cluster.domain -}}
 {{- end -}}
 
-{{/* The first pods, a fixed number of them: `replicas` is no part of it, so that scaling changes no pod. */}}
+{{/*
+A fixed number, so that scaling changes no pod. But several pods never have one seed: without its volume, that pod
+would found an empty cluster.
+*/}}
+{{- define "trefoil.seedCount" -}}
+{{- eq (int .Values.cluster.seeds) 1 | ternary (min 3 (int .Values.replicas)) (int .Values.cluster.seeds) -}}
+{{- end -}}
+
 {{- define "trefoil.seeds" -}}
 {{- $seeds := .Values.cluster.externalSeeds -}}
 {{- if not $seeds -}}
-{{- range $i := until (int .Values.cluster.seeds) -}}
+{{- range $i := until (int (include "trefoil.seedCount" .)) -}}
 {{- $seeds = append $seeds (printf "%s:7400" (include "trefoil.host" (dict "root" $ "ordinal" $i))) -}}
 {{- end -}}
 {{- end -}}

@@ -693,6 +693,7 @@ paths:
                 far: []
                 blocked: []
                 cloned: false
+                soleSeed: false
                 busiest: {keyShare: 0.02, clientShare: 0.4}
                 members:
                   - name: node-1
@@ -702,6 +703,7 @@ paths:
                     http: 10.0.0.1:8080
                     peer: 10.0.0.1:7400
                     zone: ''
+                    machine: ''
                     protocolVersion: 14
                     replicas: 4096
                     keys: 120000
@@ -1539,6 +1541,7 @@ components:
             http: 10.0.0.2:8080
             peer: 10.0.0.2:7400
             zone: ''
+            machine: ''
             protocolVersion: 14
             replicas: 2457
             keys: 120000
@@ -2005,7 +2008,7 @@ components:
       type: object
       required: [summary, name, id, epoch, version, versionHeldBy, state, replaces, stable, council, steward,
         replication, outage, waitingFor, forcedEpoch, secondsSinceForced, damaged, damagedAt, outdated, awaited, silent, starting, far,
-        blocked, cloned, busiest, partitions, members, activities]
+        blocked, cloned, soleSeed, busiest, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -2084,6 +2087,7 @@ components:
           description: Names of the members that have reported damaged replicas.
           type: array
           items: {type: string}
+        soleSeed: {type: boolean, description: Whether the answering node has only one seed.}
         busiest:
           description: The shares, from 0 to 1, of the time of all requests in the last minute.
           type: object
@@ -2286,7 +2290,7 @@ components:
     Member:
       description: One node.
       type: object
-      required: [name, id, status, state, http, peer, zone, protocolVersion, replicas, keys, bytes,
+      required: [name, id, status, state, http, peer, zone, machine, protocolVersion, replicas, keys, bytes,
         diskUsePercent, epoch, clockOffsetMs, release, load]
       properties:
         name: {type: string, description: The operator's name for it.}
@@ -2305,6 +2309,7 @@ components:
         http: {type: string, description: 'Its address for clients, with https:// if only for TLS; empty if not known.'}
         peer: {type: string, description: Its address for other nodes.}
         zone: {type: string, description: Its failure domain; empty if none was named.}
+        machine: {type: string, description: The computer that it runs on; empty if none was named.}
         protocolVersion: {type: integer, description: The newest cluster version that it allows; 0 if unknown.}
         replicas: {type: integer, description: 'Partitions that need a replica on it.'}
         keys:

@@ -80,6 +80,7 @@ class ChartManifestsTest {
                 entry("TREFOIL_NODE_NAME", "metadata.name"),
                 entry("TREFOIL_PEER_ADVERTISE", "status.podIP"),
                 entry("TREFOIL_NODE_ZONE", "metadata.labels['topology.kubernetes.io/zone']"),
+                entry("TREFOIL_NODE_MACHINE", "spec.nodeName"),
                 entry("TREFOIL_NODE_DATA_DIR", "/data"),
                 entry("TREFOIL_CLUSTER_NAME", "wood.birch-trefoil"),
                 entry("TREFOIL_CLUSTER_SEEDS", SEEDS),
@@ -144,6 +145,13 @@ class ChartManifestsTest {
     assertEquals(
         set("replicas: 3").getSpec().getTemplate(), set("replicas: 7").getSpec().getTemplate());
     assertEquals(SEEDS, environment(set("replicas: 7")).get("TREFOIL_CLUSTER_SEEDS"));
+  }
+
+  @Test
+  void onlyASinglePodHasASoleSeed() {
+    String sole = "allowFewerThanThree: true\ncluster: {seeds: 1}\nreplicas: ";
+    assertEquals(SEEDS.split(",", -1)[0], environment(set(sole + 1)).get("TREFOIL_CLUSTER_SEEDS"));
+    assertEquals(SEEDS, environment(set(sole + 5)).get("TREFOIL_CLUSTER_SEEDS"));
   }
 
   @Test

@@ -96,6 +96,13 @@ class RealHelmUpgradeTest {
   }
 
   @Test
+  void aReleaseWithOneSeedMayGetMore() throws Exception {
+    answers.put("/apis/apps/v1/namespaces/wood/statefulsets", SETS.replace("\"3:\"", "\"1:\""));
+    Said said = helm.template("replicas: 5\ncluster: {seeds: 3}", UPGRADE);
+    assertEquals(0, said.exit(), said.text());
+  }
+
+  @Test
   void anUpgradeThatChangesTheClustersNameIsRefused() throws Exception {
     Said said = helm.template("cluster: {name: oak}", UPGRADE);
     assertEquals(1, said.exit());

@@ -9,6 +9,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.Ports;
 import io.trefoil.WaitLimit;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
@@ -181,10 +182,12 @@ public final class TestCluster implements AutoCloseable {
             "orchard",
             otherNames.getOrDefault(name, name),
             "",
+            "",
             1,
             peer,
             "",
             List.copyOf(peers.values()),
+            Growth.FREE,
             new Partitions(64),
             ClusterMap.DEFAULT_REPLICATION,
             32,

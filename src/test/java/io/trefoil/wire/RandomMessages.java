@@ -574,7 +574,11 @@ public final class RandomMessages {
           new MapMessage.Outbid(values.count(1), values.mapBallot(), values.mapBallot());
       case MapMessage.Outbid _ ->
           new MapMessage.Report(
-              values.count(1), values.progress(), values.store(), values.some(5, values::bits));
+              values.count(1),
+              values.progress(),
+              values.store(),
+              values.some(5, values::bits),
+              values.text(255));
       case MapMessage.Report _ ->
           new MapMessage.ReportAnswer(
               values.count(1),

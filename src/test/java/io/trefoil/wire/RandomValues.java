@@ -322,6 +322,7 @@ public final class RandomValues {
         node(),
         text(255),
         text(255),
+        text(255),
         size(1),
         address(),
         oneOf(MemberStatus.values()),

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,15 +64,10 @@ final class ClusterFolder {
     this.days = days;
   }
 
-  /// Writes it for a new cluster. The seeds are the first node of each of the first machines.
+  /// Writes it for a new cluster.
   void create(String cluster, List<ClusterNode> nodes, List<String> sharedNames)
       throws IOException {
-    String seeds =
-        nodes.stream()
-            .filter(node -> node.peerPort() == nodes.getFirst().peerPort())
-            .limit(SEEDS)
-            .map(ClusterNode::peerAddress)
-            .collect(Collectors.joining(","));
+    String seeds = seedsOf(nodes);
     createWhole(
         path,
         folder -> {
@@ -100,6 +96,36 @@ final class ClusterFolder {
           draft.share(sharedNames);
           draft.add(nodes);
         });
+  }
+
+  /// The first node of each of the first machines.
+  private static String seedsOf(List<ClusterNode> nodes) {
+    return nodes.stream()
+        .filter(node -> node.peerPort() == nodes.getFirst().peerPort())
+        .limit(SEEDS)
+        .map(ClusterNode::peerAddress)
+        .collect(Collectors.joining(","));
+  }
+
+  /// Gives a cluster with one seed more of them, because it could not grow otherwise.
+  ///
+  /// @return the nodes whose settings have changed
+  List<ClusterNode> addSeeds(List<ClusterNode> added) throws IOException {
+    List<ClusterNode> present = layout().nodes();
+    String seeds = seedsOf(Stream.concat(present.stream(), added.stream()).toList());
+    UnaryOperator<String> change =
+        text ->
+            text.replaceAll(
+                "(?m)^(trefoil\\.cluster\\.seeds\\h*=)[^,\\r\\n]*$",
+                "$1" + Matcher.quoteReplacement(seeds));
+    edit(path.resolve(COMMON), change);
+    List<ClusterNode> changed = new ArrayList<>();
+    for (ClusterNode node : present) {
+      if (edit(nodeFolder(node).resolve(SETTINGS), change)) {
+        changed.add(node);
+      }
+    }
+    return changed;
   }
 
   /// Writes the folders of more nodes.

@@ -13,6 +13,18 @@ final class InitAdvice {
 
   private InitAdvice() {}
 
+  /// What to do first with the nodes whose seeds have changed; empty if there are none.
+  static String newSeeds(List<ClusterNode> nodes) {
+    return nodes.isEmpty()
+        ? ""
+        : """
+        A cluster with one seed admits no second node, so the seeds have changed. First restart %s
+        with the new config/application.properties from its folder here.
+
+        """
+            .formatted(nodes.stream().map(ClusterNode::name).collect(Collectors.joining(", ")));
+  }
+
   /// How to start new nodes.
   static String start(ClusterFolder folder, List<ClusterNode> nodes) {
     ClusterNode first = nodes.getFirst();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     description =
         "Writes a folder for each node, and a context for this command line. Copy each folder to"
             + " its machine, and start the node there. Keep the rest: it is needed to add a node"
-            + " and to renew certificates. Only --renew and --move replace files.",
+            + " and to renew certificates. Only --renew and --move replace files, and --add if the cluster has only one seed.",
     footer = {
       "  trefoil init --hosts a.example,b.example,c.example",
       "  trefoil init --hosts a=10.0.0.1,b=10.0.0.2,c=10.0.0.3 --name shop    # without DNS",
@@ -123,8 +123,9 @@ public final class InitCommand extends ResultCommand {
         create(folder, new ClusterLayout(List.of()).place(hostsOf(task.hosts), nodesPerMachine));
       } else if (task.added != null) {
         List<ClusterNode> nodes = folder.layout().place(hostsOf(task.added), nodesPerMachine);
+        List<ClusterNode> changed = folder.addSeeds(nodes);
         folder.add(nodes);
-        report(folder, nodes, InitAdvice.start(folder, nodes));
+        report(folder, nodes, InitAdvice.newSeeds(changed) + InitAdvice.start(folder, nodes));
       } else if (task.moved != null) {
         move(folder, ClusterHost.parse(task.moved));
       } else {

@@ -109,6 +109,7 @@ final class ClusterText {
                 "state",
                 "status",
                 "zone",
+                "machine",
                 "replicas",
                 "keys",
                 "size",

@@ -27,6 +27,7 @@ import io.trefoil.core.map.council.CouncilRecovery;
 import io.trefoil.core.map.council.MapPuller;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.JoinProgress;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapAlarm.AttemptDue;
@@ -97,6 +98,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
 
   private final Peer me;
   private final String name;
+  private final Growth growth;
   private final NodeView view;
   private final DurabilityBarrier barrier = new DurabilityBarrier();
   private final Outbox outbox;
@@ -116,8 +118,9 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
 
   /// A machine for one start of a node.
   ///
-  /// @param self this node, as the first map would list it
+  /// @param self this node, as a map would list it
   /// @param genesisSettings used if this node founds the cluster
+  /// @param growth whether a cluster of one member may get a second one
   /// @param policy when the map changes, and how
   /// @param persistedVotes the votes found on disk; [PersistedVotes#NONE] if there are none
   /// @param map the map found on disk
@@ -127,6 +130,7 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
   public MapMachine(
       MapMember self,
       GenesisSettings genesisSettings,
+      Growth growth,
       MapPolicy policy,
       PersistedVotes persistedVotes,
       Optional<ClusterMap> map,
@@ -135,14 +139,21 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       RandomGenerator random) {
     me = new Peer(self.id(), self.address());
     name = self.name();
+    this.growth = growth;
     this.view = view;
     outbox = new Outbox(self.id(), view);
     puller = new MapPuller(self.id(), view, rules, random);
+    // The seeds do not know the cluster's version yet. The steward adds the machines later.
     genesis =
         new Genesis(
-            self, genesisSettings, persistedVotes.genesis(), puller.question(0), barrier, random);
+            self.on(""),
+            genesisSettings,
+            persistedVotes.genesis(),
+            puller.question(0),
+            barrier,
+            random);
     council = new Council(self.id(), policy, persistedVotes, view, barrier, outbox, rules, random);
-    councilClient = new CouncilClient(self, policy, view, outbox, barrier, rules);
+    councilClient = new CouncilClient(self, growth, policy, view, outbox, barrier, rules);
     adminCommandClient = new AdminCommandClient(outbox, this::nonceOf, this::recipient);
     adopted = map;
     this.map = map;
@@ -299,6 +310,10 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Pull(long epoch, long number) -> turn.send(from, updateSince(epoch, known, number));
       case GenesisPrepare _, GenesisAccept _ -> turn.send(from, Pull.tell(known.epoch()));
       case OfCouncil word -> heardOfCouncil(from, word, known, turn);
+      case Report _
+          when growth == Growth.ADMITS_NO_SECOND_NODE && known.wouldGetSecond(from.id()) -> {
+        // A node is admitted only after its report.
+      }
       case Report report -> council.reported(from, report, isConfirmed(), turn);
       case ReportAnswer noted -> councilClient.noted(from.id(), noted, turn);
       case Outdated outdated -> outdated(from, outdated, turn);
@@ -309,6 +324,9 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
           council.adminCommand(from, command, () -> force(command, known, turn), turn);
       case MayStop question -> council.mayStop(from, question, turn);
       case Survey question -> council.surveyed(from, question, turn);
+      case Answered answered when adminCommandClient.isAhead(answered, known) -> {
+        // The operator would be shown the old council.
+      }
       case Answered answered -> adminCommandClient.answered(answered, turn);
       case Surveyed surveyed -> adminCommandClient.surveyed(surveyed, turn);
       case OfGenesis _, Decided _, Advanced _ -> {

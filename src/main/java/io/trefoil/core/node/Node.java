@@ -38,6 +38,7 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.node.CloneFilter.Standing;
+import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Interpreter;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
@@ -80,8 +81,8 @@ import java.util.Set;
 public final class Node implements Machine<Envelope, Alarm, Write> {
 
   private static final String REFUSED =
-      "the cluster has refused this node, which is a clone, has an old disk, or has the name of a"
-          + " living member. Use another node";
+      "the cluster has refused this node, which is a clone, has an old disk, has the name of a"
+          + " living member, or is a cluster of its own. Use another node";
 
   private final RecoveredState recoveredState;
   private final long cluster;
@@ -153,6 +154,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
         new MapMachine(
             settings.member(self.id()),
             settings.genesis(),
+            settings.growth(),
             settings.policy(),
             recoveredState.persistedVotes(),
             recoveredState.map(),
@@ -278,6 +280,9 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
     if (maps.isOutdated()) {
       return Optional.of(maps.isDuplicate() ? NotReady.DUPLICATE : NotReady.OUTDATED);
     }
+    if (isSecondCluster()) {
+      return Optional.of(NotReady.SECOND_CLUSTER);
+    }
     return maps.hasNamesake()
         ? Optional.of(maps.hasMetNamesake() ? NotReady.NAME_TAKEN : NotReady.REPLACING)
         : Optional.empty();
@@ -389,7 +394,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
           scanned(requestId, stored, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           unreadable(requestId, partition, turn);
-      case Input.Asked(long number, _, _) when refusal().isPresent() ->
+      case Input.Asked(long number, var request, _) when isRefused(request) ->
           turn.emit(new Effect.Reply<>(number, new Outcome.NotDone(refusal().orElseThrow())));
       case Input.Asked(long number, SnapshotRequest request, _) ->
           toSnapshots(new Input.Asked<>(number, request), turn);
@@ -402,6 +407,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Input.Told(Notice notice) ->
           refusalOf(notice).ifPresentOrElse(turn::announce, () -> told(notice, turn));
     }
+  }
+
+  /// A second cluster can still be backed up, because clients may have written to it.
+  private boolean isRefused(ClientRequest request) {
+    return refusal().isPresent() && !(request instanceof SnapshotRequest && isSecondCluster());
   }
 
   /// The answer to a watch or an admin command, if this process is refused. A node that replaces a

@@ -2,6 +2,7 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
@@ -24,10 +25,12 @@ import java.util.Set;
 /// @param cluster the cluster's name
 /// @param name the operator's name for the node
 /// @param zone its failure domain; empty if there is none
+/// @param machine the computer that it may share with other nodes; empty if none is named
 /// @param weight its share of the ring relative to others, above 0
 /// @param address where peers reach it
 /// @param http `host:port` where clients reach it; empty if they cannot
 /// @param seeds the addresses that all nodes are given, as written
+/// @param growth how a cluster of one node may get a second one
 /// @param partitions how the ring is divided, if this node founds the cluster
 /// @param replication replicas of each key, if this node founds the cluster
 /// @param virtualNodes number of virtual nodes per unit of weight, if this node founds the cluster
@@ -46,10 +49,12 @@ public record NodeSettings(
     String cluster,
     String name,
     String zone,
+    String machine,
     int weight,
     Address address,
     String http,
     List<Address> seeds,
+    Growth growth,
     Partitions partitions,
     int replication,
     int virtualNodes,
@@ -72,7 +77,7 @@ public record NodeSettings(
 
   /// The node as a member of a map.
   MapMember member(NodeId id) {
-    return MapMember.active(id, name, zone, weight, address);
+    return MapMember.active(id, name, zone, weight, address).on(machine);
   }
 
   /// The settings of the register machine.

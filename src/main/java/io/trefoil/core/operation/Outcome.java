@@ -187,6 +187,8 @@ public sealed interface Outcome {
       NAME_TAKEN,
       /// It waits to take the place of the member with its name.
       REPLACING,
+      /// It is a cluster of its own, and has met another cluster with the same name.
+      SECOND_CLUSTER,
       /// It is stopping.
       STOPPING,
       /// Its event loop has not begun yet, or has ended.

@@ -6,14 +6,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// The target nodes of every partition: a pure function of the nodes, in any order. The cluster map
 /// says which nodes store a partition now; the ring says which ones should.
 ///
 /// A node of weight w has w * virtualNodes virtual nodes. Their places on the ring are hashes of
 /// the node's id, rounded down to the start of a partition. The first distinct nodes clockwise from
-/// the start of a partition store it. A node whose zone already has a replica is skipped if there
-/// is another zone.
+/// the start of a partition store it. A node whose machine or zone already has a replica is skipped
+/// if there is another one.
 ///
 /// ## The order of nodes at one place
 ///
@@ -29,16 +30,20 @@ import java.util.TreeMap;
 /// 3.4). Figures: docs/internals/protocols/map.md.
 ///
 /// The place of a node does not depend on other nodes. So a new node only moves others back, a
-/// leaving one only lets them move up, and nothing moves between nodes that stay (except for
-/// zones).
+/// leaving one only lets them move up, and nothing moves between nodes that stay (except for zones
+/// and machines).
 ///
 /// With virtualNodes = 1 and weights of 1 there is one pass, ordered by hash. This is the classic
 /// ring: the three successive nodes at or clockwise of a partition's start store it.
 public final class Ring {
 
   private final List<RingMember> members;
+
+  /// The zone and the machine of each node, as numbers.
   private final int[] zoneOf;
-  private final int[] zoneSizes;
+
+  private final int[] machineOf;
+  private final int zones;
 
   /// The nodes by number, in ring order, and for each partition the index at which its search
   /// begins.
@@ -58,11 +63,9 @@ public final class Ring {
     long ids = members.stream().map(RingMember::id).distinct().count();
     Check.that(ids == members.size(), "a member stands on the ring under one id only");
     this.members = List.copyOf(members);
-    zoneOf = numberZones(members);
-    zoneSizes = new int[members.size()];
-    for (int zone : zoneOf) {
-      zoneSizes[zone]++;
-    }
+    zoneOf = number(members, RingMember::zone);
+    machineOf = number(members, RingMember::machineOrOwn);
+    zones = Arrays.stream(zoneOf).max().orElse(0) + 1;
     first = new int[partitions.count()];
     order = place(partitions, virtualNodes);
   }
@@ -78,48 +81,51 @@ public final class Ring {
 
   /// The target of one partition, in ring order.
   ///
-  /// Each lap around the ring takes at most one node from every zone. What is still missing is
-  /// taken on the next lap. So the replicas are spread over zones as evenly as possible.
+  /// Each replica goes to a machine with the fewest replicas so far, among those to a zone with the
+  /// fewest, and among those to the first node on the ring.
   ///
   /// @param replicas number of nodes to choose; if there are fewer, all of them
   public List<NodeId> replicas(int partition, int replicas) {
-    int wanted = Math.min(replicas, members.size());
-    var chosen = new ArrayList<NodeId>(wanted);
-    var taken = new boolean[members.size()];
-    int[] free = zoneSizes.clone();
-    while (chosen.size() < wanted) {
-      int[] lap = lap(first[partition], wanted - chosen.size(), taken, free);
-      for (int member : lap) {
-        chosen.add(members.get(member).id());
+    int[] chosen = new int[Math.min(replicas, members.size())];
+    for (int count = 0; count < chosen.length; count++) {
+      int least = leastCrowding(chosen, count);
+      int step = first[partition];
+      while (crowding(order[step % order.length], chosen, count) > least) {
+        step++;
       }
+      chosen[count] = order[step % order.length];
     }
-    return List.copyOf(chosen);
+    return Arrays.stream(chosen).mapToObj(member -> members.get(member).id()).toList();
   }
 
-  private int[] lap(int from, int wanted, boolean[] taken, int[] free) {
-    int zonesLeft = 0;
-    for (int nodes : free) {
-      zonesLeft += nodes > 0 ? 1 : 0;
+  /// The search ends early in a large cluster, because no node can do better than an even spread
+  /// over the zones.
+  private int leastCrowding(int[] chosen, int count) {
+    int least = Integer.MAX_VALUE;
+    for (int member = 0; member < members.size() && least > count / zones; member++) {
+      least = Math.min(least, crowding(member, chosen, count));
     }
-    var used = new boolean[free.length];
-    int[] found = new int[Math.min(wanted, zonesLeft)];
-    for (int step = from, n = 0; n < found.length; step++) {
-      int member = order[step % order.length];
-      int zone = zoneOf[member];
-      if (!taken[member] && !used[zone]) {
-        taken[member] = true;
-        used[zone] = true;
-        free[zone]--;
-        found[n++] = member;
-      }
-    }
-    return found;
+    return least;
   }
 
-  private static int[] numberZones(List<RingMember> members) {
+  /// How many of the first `count` chosen nodes share a node's zone. One that shares its machine
+  /// counts for more than all of those.
+  private int crowding(int member, int[] chosen, int count) {
+    int crowding = 0;
+    for (int i = 0; i < count; i++) {
+      if (chosen[i] == member) {
+        return Integer.MAX_VALUE;
+      }
+      crowding += zoneOf[chosen[i]] == zoneOf[member] ? 1 : 0;
+      crowding += machineOf[chosen[i]] == machineOf[member] ? chosen.length : 0;
+    }
+    return crowding;
+  }
+
+  private static int[] number(List<RingMember> members, Function<RingMember, String> domain) {
     var numbers = new TreeMap<String, Integer>();
     return members.stream()
-        .mapToInt(s -> numbers.computeIfAbsent(s.zone(), _ -> numbers.size()))
+        .mapToInt(member -> numbers.computeIfAbsent(domain.apply(member), _ -> numbers.size()))
         .toArray();
   }
 

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.Key;
@@ -226,6 +227,7 @@ final class CallHandler {
         .addTo(new ClusterViewBuilder(node.map(), node.membership().members()))
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
+        .soleSeed(settings.growth() != Growth.FREE)
         .absences(settings.policy(), this::awayFor)
         .build(
             settings.cluster(), node.id(), node.clock().skewMillis(), node.registers().damaged());

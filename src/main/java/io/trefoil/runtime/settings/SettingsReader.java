@@ -3,6 +3,7 @@ package io.trefoil.runtime.settings;
 import io.smallrye.config.SmallRyeConfig;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
@@ -79,10 +80,12 @@ public final class SettingsReader {
         named("trefoil.cluster.name", settings.cluster().name()),
         named("trefoil.node.name", settings.node().name().orElseGet(machine::name)),
         settings.node().zone().map(zone -> named("trefoil.node.zone", zone)).orElse(""),
+        machineName(),
         settings.ring().weight(),
         advertised,
         clientAddress(http, advertised.host()),
         seeds(),
+        Growth.of(seeds().size(), settings.cluster().discovery().isPresent()),
         partitions(),
         replication(),
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
@@ -142,6 +145,17 @@ public final class SettingsReader {
     if (!NAME.matcher(name).matches()) {
       throw new InvalidSettingException(
           key, "is '" + name + "'; it must be 1 to 128 characters, no spaces");
+    }
+    return name;
+  }
+
+  /// Kubernetes allows longer names for machines than for anything else that a node names.
+  private String machineName() {
+    String name = settings.node().machine().orElse("");
+    if (!name.matches("\\p{Graph}{0,253}")) {
+      throw new InvalidSettingException(
+          "trefoil.node.machine",
+          "is '" + name + "'; it must be 1 to 253 ASCII characters, no spaces");
     }
     return name;
   }

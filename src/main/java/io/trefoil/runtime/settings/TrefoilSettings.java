@@ -150,6 +150,10 @@ public interface TrefoilSettings {
     /// placed in different zones while there are enough zones.
     Optional<String> zone();
 
+    /// The computer that the node runs on, if several nodes share one. 1 to 253 characters without
+    /// spaces. The replicas of a key are placed on different machines while there are enough.
+    Optional<String> machine();
+
     /// Folder of the node's identity and, with RocksDB, of its data. It is created if missing, and
     /// only one process can use it at a time.
     @WithDefault("data")
@@ -165,7 +169,8 @@ public interface TrefoilSettings {
     String name();
 
     /// Stable peer addresses of the nodes that create the cluster, as `host:port,host:port`. Host
-    /// names are resolved again every few seconds. If not set: this node alone.
+    /// names are resolved again every few seconds. A cluster gets no second node while it has only
+    /// one seed. If not set: this node alone.
     Optional<List<String>> seeds();
 
     /// Number of partitions of the ring, a power of two. If not set: 4096, which is enough for

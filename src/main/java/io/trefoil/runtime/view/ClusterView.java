@@ -49,6 +49,7 @@ import java.util.function.Predicate;
 /// @param far the names of the live members that are deprioritized because of a slow link
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
+/// @param soleSeed whether the answering node has only one seed
 /// @param busiest how much of the last minute's load came from one key, and from one client
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
@@ -79,6 +80,7 @@ public record ClusterView(
     List<String> far,
     List<BlockedPath> blocked,
     boolean cloned,
+    boolean soleSeed,
     Busiest busiest,
     List<Member> members,
     List<Activity> activities) {
@@ -172,6 +174,7 @@ public record ClusterView(
   /// @param http `host:port` where clients reach it; empty if unknown
   /// @param peer `host:port` where peers reach it
   /// @param zone its failure domain; empty if none was named
+  /// @param machine the computer that it runs on, as the map has it; empty if none was named
   /// @param protocolVersion the newest cluster version that it allows; 0 if unknown
   /// @param replicas how many partitions need a replica on it: it serves them, or they wait for it
   /// @param keys about how many keys have a value on it, without tombstones; empty while unknown
@@ -191,6 +194,7 @@ public record ClusterView(
       String http,
       String peer,
       String zone,
+      String machine,
       int protocolVersion,
       int replicas,
       Optional<Long> keys,

@@ -53,6 +53,7 @@ public final class ClusterViewBuilder {
   private Predicate<NodeId> isDamaged = _ -> false;
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
   private boolean isClone;
+  private boolean hasSoleSeed;
   private boolean isConfirmed = true;
   private Optional<Duration> sinceForced = Optional.empty();
   private List<Activity> moves = List.of();
@@ -153,6 +154,12 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Says whether the answering node has only one seed.
+  public ClusterViewBuilder soleSeed(boolean value) {
+    hasSoleSeed = value;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -197,6 +204,7 @@ public final class ClusterViewBuilder {
         names(claim -> isAlive(claim.subject()) && claim.metadata().responsiveness().isFar()),
         blockedPaths(),
         isClone,
+        hasSoleSeed,
         busiest,
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())
@@ -315,6 +323,7 @@ public final class ClusterViewBuilder {
         metadata.http(),
         metadata.address().toString(),
         metadata.zone(),
+        mapMember(id).map(MapMember::machine).orElse(""),
         metadata.wireVersion(),
         replicas,
         nodeUsage.map(NodeUsage::keys),

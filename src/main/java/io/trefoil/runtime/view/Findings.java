@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Finds everything that is amiss in a [ClusterView], and puts it into words.
@@ -84,14 +85,15 @@ final class Findings {
     List<Finding> all = new ArrayList<>(failures);
     all.addAll(ofMembers);
     silent().ifPresent(all::add);
-    forced(FORCED_IS_SHOWN)
-        .filter(found -> all.stream().noneMatch(each -> each.message().equals(found.message())))
-        .ifPresent(all::add);
     joining()
         .or(this::starting)
         .or(() -> unstable().filter(_ -> !isOutage && ofMembers.isEmpty()))
         .ifPresent(all::add);
-    twoZones().ifPresent(all::add);
+    forced(FORCED_IS_SHOWN)
+        .filter(found -> all.stream().noneMatch(each -> each.message().equals(found.message())))
+        .ifPresent(all::add);
+    onlyTwo("zone", Member::zone).or(() -> onlyTwo("machine", Member::machine)).ifPresent(all::add);
+    soleSeed().ifPresent(all::add);
     all.sort(Comparator.comparingInt(each -> LEVELS.indexOf(each.level())));
     return all;
   }
@@ -146,7 +148,9 @@ final class Findings {
             .map(Outage::message)
             .orElse(
                 "According to the council's last report, most replicas of these keys do not answer."),
-        view.outage().map(Findings::wayOut).orElse(BRING_BACK));
+        view.outage()
+            .map(Findings::wayOut)
+            .orElse(forced(FORCED_EXPLAINS_FAILURES).isPresent() ? WAIT : BRING_BACK));
   }
 
   private String cause() {
@@ -298,20 +302,33 @@ final class Findings {
         : warning(
             "Each key has at most %d of %d replicas".formatted(count, view.replication()),
             "The cluster has fewer members than its replication factor.",
-            startOrAdd() + " until the cluster has %d members.".formatted(view.replication()));
+            startOrAdd()
+                + " until the cluster has %d members.".formatted(view.replication())
+                + (view.soleSeed() && count == 1 ? " " + Readiness.SOLE_SEED : ""));
   }
 
-  /// Of two zones, one has the majority of each key's replicas. That is what remains after the loss
-  /// of one of three machines with several nodes each. A single zone is taken to be intended.
-  private Optional<Finding> twoZones() {
-    List<String> zones = members.stream().map(Member::zone).distinct().sorted().toList();
-    return zones.size() != 2 || zones.contains("")
+  /// A cluster of an earlier release may have grown with one seed.
+  private Optional<Finding> soleSeed() {
+    return view.soleSeed() && members.size() > 1
+        ? warning(
+            "The cluster has only one seed",
+            "If that node starts without its disk and finds no other one, it founds an empty cluster.",
+            "List two or three nodes in trefoil.cluster.seeds of every node, and restart the seed.")
+        : Optional.empty();
+  }
+
+  /// Of two zones or machines, one has the majority of each key's replicas. That is what remains
+  /// after the loss of one of three machines with several nodes each. A single one is taken to be
+  /// intended.
+  private Optional<Finding> onlyTwo(String kind, Function<Member, String> domain) {
+    List<String> names = members.stream().map(domain).distinct().sorted().toList();
+    return names.size() != 2 || names.contains("")
         ? Optional.empty()
         : warning(
-            "The replicas are in only two zones",
-            "The loss of zone %s or %s would make keys unavailable, and could lose writes."
-                .formatted(zones.getFirst(), zones.getLast()),
-            startOrAdd() + " in a third zone.");
+            "The replicas are in only two " + kind + "s",
+            "The loss of %s %s or %s would make keys unavailable, and could lose writes."
+                .formatted(kind, names.getFirst(), names.getLast()),
+            startOrAdd() + " in a third " + kind + ".");
   }
 
   /// The beginning of the advice for a cluster that lacks members. It names the dead nodes that

@@ -35,6 +35,10 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
   /// What clients and operators are told while the cluster is closed.
   public static final String CLOSED = "The cluster waits for its restore.";
 
+  /// Why a cluster of one node may not grow.
+  static final String SOLE_SEED =
+      "A second node can join only after the first has been started with two or three nodes in trefoil.cluster.seeds.";
+
   /// The readiness of a node now. To be called on its event loop.
   ///
   /// @param seeds the seeds' addresses; empty until they have been resolved
@@ -127,12 +131,12 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     if (node.membership().isReplaced()) {
       return REPLACED;
     }
-    if (node.refusal().isPresent()) {
-      return refusal(node.maps());
-    }
     if (node.isSecondCluster()) {
       return "The node is a cluster of its own, while another one has the same name. If it has lost"
           + " its disk, stop it, delete its data directory, and start it again.";
+    }
+    if (node.refusal().isPresent()) {
+      return refusal(node.maps());
     }
     if (node.membership().isIsolated()) {
       return "The node is isolated: too few of its peers answer.";
@@ -177,7 +181,9 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
 
   private static String missingStep(Node node) {
     if (node.map().flatMap(map -> map.member(node.id())).isEmpty()) {
-      return "The node waits to be added to the cluster map.";
+      boolean isSecond = node.map().orElseThrow().wouldGetSecond(node.id());
+      return "The node waits to be added to the cluster map. "
+          + (isSecond ? SOLE_SEED : "If that lasts, 'trefoil cluster' says why.");
     }
     if (!node.maps().isConfirmed()) {
       return "The node waits for a majority of the council to confirm it.";

@@ -156,6 +156,8 @@ public final class OutcomeProblems {
           "This node is not a member of the cluster: a living member has its name.";
       case Reason.NotReady.REPLACING ->
           "This node is not a member yet: it waits to replace the member with its name.";
+      case Reason.NotReady.SECOND_CLUSTER ->
+          "This node is a cluster of its own, while another one has the same name. Use another node.";
       case Reason.NotReady.STOPPING -> "This node is stopping.";
       case Reason.NotReady.NOT_RUNNING -> "This node is starting or stopping.";
       case Reason.NotReady.SILENT -> "This node did not answer in time.";

@@ -5,7 +5,6 @@ import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Ring;
-import io.trefoil.core.ring.RingMember;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.World;
 import java.util.List;
@@ -43,12 +42,8 @@ record AtRest(List<Host> hosts, ClusterMap map) {
     var ringMembers =
         map.members().stream()
             .filter(member -> member.status() == MemberStatus.ACTIVE)
-            .map(AtRest::ringMember)
+            .map(MapMember::onRing)
             .toList();
     return new Ring(ringMembers, map.partitions(), map.virtualNodes()).replicas(map.replication());
-  }
-
-  private static RingMember ringMember(MapMember member) {
-    return new RingMember(member.id(), member.zone(), member.weight());
   }
 }

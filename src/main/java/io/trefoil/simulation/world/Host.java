@@ -80,6 +80,7 @@ public final class Host {
   long interruptions;
   Address address;
   String name;
+  String machineName = "";
   private final int number;
   private final VirtualClock clock;
 

@@ -81,6 +81,8 @@ public final class VirtualWire {
     fields.put("Force.number", new NewerField(14, true));
     fields.put("Force.given_up", new NewerField(14, true));
     fields.put("Force.nonce", new NewerField(14, true));
+    fields.put("MapMember.machine", new NewerField(14, false));
+    fields.put("Report.machine", new NewerField(14, true));
     return Collections.unmodifiableMap(fields);
   }
 

@@ -264,6 +264,11 @@ public final class World {
     host.policy = Optional.of(policy);
   }
 
+  /// Names the computer that a host shares with others, from its next start.
+  public void setMachine(Host host, String name) {
+    host.machineName = name;
+  }
+
   /// Chooses the release that a host runs, from its next start.
   public void setRelease(Host host, Release release) {
     host.release = release;

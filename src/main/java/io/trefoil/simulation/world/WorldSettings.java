@@ -1,6 +1,7 @@
 package io.trefoil.simulation.world;
 
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
 import io.trefoil.core.model.Address;
@@ -228,10 +229,12 @@ public record WorldSettings(
         CLUSTER,
         host.name(),
         "",
+        host.machineName,
         1,
         host.address(),
         "",
         seeds,
+        Growth.FREE,
         partitions,
         replication,
         virtualNodes,

@@ -96,6 +96,7 @@ class OperatorResourceTest extends ApiTest {
         List.of(),
         view.blocked(),
         view.cloned(),
+        false,
         view.busiest(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());
@@ -110,6 +111,7 @@ class OperatorResourceTest extends ApiTest {
         member.http(),
         member.peer(),
         member.zone(),
+        "",
         member.protocolVersion(),
         member.replicas(),
         member.keys(),

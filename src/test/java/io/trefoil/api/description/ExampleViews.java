@@ -73,6 +73,7 @@ public final class ExampleViews {
           List.of(),
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           false,
+          false,
           new ClusterView.Busiest(0.25, 0.5),
           List.of(
               new Member(
@@ -83,6 +84,7 @@ public final class ExampleViews {
                   "10.0.0.1:8080",
                   "10.0.0.1:7400",
                   "east",
+                  "",
                   1,
                   16,
                   Optional.of(100L),
@@ -99,6 +101,7 @@ public final class ExampleViews {
                   Optional.of(MemberState.SUSPECT),
                   "",
                   "10.0.0.2:7400",
+                  "",
                   "",
                   0,
                   16,
@@ -203,6 +206,7 @@ public final class ExampleViews {
           List.of(),
           List.of(),
           List.of(),
+          false,
           false,
           ClusterView.Busiest.NONE,
           List.of(),

@@ -83,6 +83,19 @@ class InitCommandTest {
   }
 
   @Test
+  void aSingleNodeGetsMoreSeedsWithItsSecondNode() throws IOException {
+    init("--hosts=a=10.0.0.1");
+    assertEquals(0, init("--add=b=10.0.0.2,c=10.0.0.3,d=10.0.0.4"), captured.err());
+
+    for (String node : List.of("a", "d")) {
+      assertTrue(
+          text("nodes/" + node + "/config/application.properties")
+              .contains("seeds=10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400\n"));
+    }
+    assertTrue(captured.out().contains("First restart a"), captured.out());
+  }
+
+  @Test
   void aRenewalChangesOnlyTheCertificates() throws IOException {
     init(HOSTS);
     Map<Path, String> before = files();

@@ -23,6 +23,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.map.protocol.MapAlarm.GenesisDue;
@@ -560,6 +561,7 @@ final class MapMachineTest {
     return new MapMachine(
         SELF,
         FOUNDING,
+        Growth.FREE,
         MapPolicy.DEFAULT.with(MapPolicy.MajorityLoss.SURVIVOR),
         new PersistedVotes(vote, CouncilVote.NONE, List.of()),
         map,

@@ -7,6 +7,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapAlarm;
@@ -113,6 +114,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
     /// The seeds that this node is configured with.
     public List<Address> seedAddresses = List.of();
 
+    public Growth growth = Growth.FREE;
     public long keys;
     public PersistedVotes persistedVotes = PersistedVotes.NONE;
     public Optional<ClusterMap> map = Optional.empty();
@@ -134,7 +136,7 @@ public final class MapNetwork extends MachineNetwork<MapMessage, MapAlarm, MapWr
           new GenesisSettings(
               seedAddresses.size(), new Partitions(8), 3, 4, ClusterVersion.OLDEST, false);
       return new MapMachine(
-          member(), genesis, policy, persistedVotes, map, this, rules, random.split());
+          member(), genesis, growth, policy, persistedVotes, map, this, rules, random.split());
     }
 
     @Override

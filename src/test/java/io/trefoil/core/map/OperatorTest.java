@@ -8,6 +8,7 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.MapNetwork.Site;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What an operator can do about members and the council, from any node.
@@ -260,6 +262,26 @@ final class OperatorTest {
         network.site(1), ids(network, 2), message.replace("node-2, node-3", names(network)));
     assertRefused(
         network.site(1), ids(network, 1, 2, 3), message.replace("node-2, node-3", names(network)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 1, false, 1",
+    "1, 2, false, 1",
+    "2, 1, false, 2",
+    "1, 1, true,  1",
+    "1, 2, true,  2"
+  })
+  void aClusterGetsASecondNodeOnlyIfItsSeedWouldWaitAtItsNextStart(
+      int seedsOfFirst, int seedsOfSecond, boolean hasDiscovery, int members) {
+    var network = new MapNetwork(2, 1, 1);
+    network.site(1).growth = Growth.of(seedsOfFirst, hasDiscovery);
+    network.site(2).growth = Growth.of(seedsOfSecond, hasDiscovery);
+    network.site(1).start();
+    network.site(2).start();
+    network.run(20_000);
+
+    assertEquals(members, map(network.site(1)).members().size());
   }
 
   @Test

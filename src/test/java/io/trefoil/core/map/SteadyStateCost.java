@@ -7,6 +7,7 @@ import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapAlarm;
@@ -74,6 +75,7 @@ final class SteadyStateCost implements NodeView {
                 map.virtualNodes(),
                 ClusterVersion.OLDEST,
                 false),
+            Growth.FREE,
             MapPolicy.DEFAULT,
             PersistedVotes.NONE,
             Optional.of(map),
@@ -166,7 +168,7 @@ final class SteadyStateCost implements NodeView {
 
   private void report(MapMember from) {
     var nothing = ReplicaReport.nothing(map.epoch());
-    var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), nonces);
+    var report = new Report(++reports, nothing, new StoreProgress(1, 1, 0, 0), nonces, "");
     take(new Input.Heard<>(new Peer(from.id(), from.address()), report));
   }
 

@@ -69,7 +69,7 @@ final class BalanceTest {
   @CsvSource({"1, 2", "2, 3", "3, 4"})
   void aNodeHoldsKeysByItsWeight(long seed, int weight) {
     var members = new ArrayList<>(members(seed, 19));
-    var heavy = new RingMember(new NodeId(seed), "", weight);
+    var heavy = new RingMember(new NodeId(seed), "", "", weight);
     members.add(heavy);
     var keys = keysPerNode(members, new Partitions(4_096));
     // Three draws, each by weight among those not drawn yet, must all miss the heavy one.
@@ -102,7 +102,7 @@ final class BalanceTest {
     var random = new Random(seed);
     var members = new ArrayList<RingMember>();
     for (int i = 0; i < nodes; i++) {
-      members.add(new RingMember(new NodeId(random.nextLong()), "", 1));
+      members.add(new RingMember(new NodeId(random.nextLong()), "", "", 1));
     }
     return members;
   }

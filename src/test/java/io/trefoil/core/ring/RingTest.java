@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,10 +77,38 @@ final class RingTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3, /a /a /b /b /c,              3, 1",
+    "3, z/a z/a z/b z/b z/c,         3, 1",
+    "3, x/a x/a x/a y/b y/c,         3, 2",
+    "3, x/a x/a x/b y/c y/c z/d,     3, 3",
+    "3, /a /a /a /b,                 2, 1",
+    "5, /a /a /a /b /b /c /c,        3, 1",
+    "5, x/a x/a x/b y/c y/d z/e z/e, 5, 3"
+  })
+  void replicasLieOnAsManyMachinesAndZonesAsPossible(
+      int replicas, String places, int machines, int zones) {
+    var members = new ArrayList<RingMember>();
+    for (String place : places.split(" ", -1)) {
+      String[] parts = place.split("/", -1);
+      members.add(new RingMember(new NodeId(members.size() + 1), parts[0], parts[1], 1));
+    }
+    for (var set : sets(members, replicas)) {
+      var chosen = members.stream().filter(member -> set.contains(member.id())).toList();
+      var perMachine =
+          chosen.stream()
+              .collect(Collectors.groupingBy(RingMember::machine, Collectors.counting()));
+      assertEquals(machines, perMachine.size());
+      assertEquals(Math.ceilDiv(replicas, machines), Collections.max(perMachine.values()));
+      assertEquals(zones, chosen.stream().map(RingMember::zone).distinct().count());
+    }
+  }
+
   @Test
   void aZoneWithoutNodesLeftIsNotWaitedFor() {
     var members = new ArrayList<>(members(7, 4, 1));
-    members.add(new RingMember(new NodeId(77), "alone", 1));
+    members.add(new RingMember(new NodeId(77), "alone", "", 1));
     for (var set : sets(members, 4)) {
       assertTrue(set.contains(new NodeId(77)), () -> set + " leaves out the second zone");
       assertEquals(4, set.size());
@@ -106,8 +135,9 @@ final class RingTest {
 
   @Test
   void wrongInputIsRefused() {
-    var twice = List.of(new RingMember(new NodeId(1), "", 1), new RingMember(new NodeId(1), "", 1));
-    var weightless = List.of(new RingMember(new NodeId(1), "", 0));
+    var twice =
+        List.of(new RingMember(new NodeId(1), "", "", 1), new RingMember(new NodeId(1), "", "", 1));
+    var weightless = List.of(new RingMember(new NodeId(1), "", "", 0));
     assertThrows(Check.Broken.class, () -> new Ring(twice, PARTITIONS, 1));
     assertThrows(Check.Broken.class, () -> new Ring(weightless, PARTITIONS, 1));
     assertThrows(Check.Broken.class, () -> new Ring(List.of(), PARTITIONS, 0));
@@ -131,7 +161,7 @@ final class RingTest {
   }
 
   private static RingMember inZone(RingMember member, String zone) {
-    return new RingMember(member.id(), zone, member.weight());
+    return new RingMember(member.id(), zone, "", member.weight());
   }
 
   private static List<RingMember> members(long seed, int nodes) {
@@ -142,7 +172,7 @@ final class RingTest {
     var random = new Random(seed);
     var members = new ArrayList<RingMember>();
     for (int i = 0; i < nodes; i++) {
-      members.add(new RingMember(new NodeId(random.nextLong()), "zone-" + i % zones, 1));
+      members.add(new RingMember(new NodeId(random.nextLong()), "zone-" + i % zones, "", 1));
     }
     return members;
   }

@@ -78,6 +78,13 @@ class ClusterSummaryTest {
     assertEquals(problems, summary.problems().size());
   }
 
+  @Test
+  void aSoleSeedOfSeveralMembersIsAWarning() {
+    hasSoleSeed = true;
+    var summary = summary(List.of(idle(1), idle(2), idle(3)), 0, 0);
+    assertEquals("The cluster has only one seed; all keys are available.", summary.message());
+  }
+
   @ParameterizedTest
   @CsvSource({"a a a a, ok", "a a b b, warning", "a a b c, ok"})
   void twoZonesAreAWarning(String zones, String level) {
@@ -104,6 +111,7 @@ class ClusterSummaryTest {
   }
 
   private Optional<Long> secondsSinceForced = Optional.empty();
+  private boolean hasSoleSeed;
   private boolean isCloned;
   private List<String> damagedAt = List.of();
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
@@ -332,6 +340,7 @@ class ClusterSummaryTest {
         "",
         "",
         zone,
+        "",
         1,
         0,
         Optional.empty(),
@@ -382,6 +391,7 @@ class ClusterSummaryTest {
             List.of(),
             List.of(blocked),
             isCloned,
+            hasSoleSeed,
             busiest,
             members,
             activities));

@@ -75,6 +75,7 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             false,
+            false,
             ClusterView.Busiest.NONE,
             List.of(
                 new Member(
@@ -85,6 +86,7 @@ class ClusterViewTest {
                     "h1:8080",
                     "h1:7400",
                     "z",
+                    "",
                     1,
                     0,
                     Optional.empty(),

@@ -146,6 +146,7 @@ class MajorityLossTest {
     lose(true);
 
     assertEquals(Optional.empty(), force(two.getFirst(), lost));
+    assertTrue(cluster.node(two.getFirst()).map().orElseThrow().forced() > 0);
 
     awaitStable();
     assertTrue(reads(two.getLast(), "first"));

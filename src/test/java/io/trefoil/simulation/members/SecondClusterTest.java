@@ -72,6 +72,9 @@ class SecondClusterTest {
     cluster.await(SOON, "it is not ready", () -> !cluster.node(0).isReady());
     cluster.run(Duration.ofSeconds(30));
     assertTrue(cluster.node(0).isSecondCluster());
+    assertEquals(
+        new Outcome.NotDone(Outcome.Reason.NotReady.SECOND_CLUSTER),
+        cluster.ask(0, put(new Key("lock"), "held", new Condition.Absent())));
     for (int other : OTHERS) {
       assertTrue(cluster.node(other).isReady());
       assertFalse(cluster.isAlive(other, 0) || cluster.isAlive(0, other));

@@ -4,6 +4,7 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.MapMessage.Answered;
 import io.trefoil.core.map.protocol.MapMessage.ChangeStatus;
@@ -93,6 +94,14 @@ public final class AdminCommandClient {
         send(given.command, turn);
       }
     }
+  }
+
+  /// Whether the steward reports a forced council that this node's map does not show yet. The
+  /// answer is then ignored, and the command repeated.
+  public boolean isAhead(Answered answer, ClusterMap map) {
+    return answer.refusal().isEmpty()
+        && open.get(answer.number()) instanceof Given(Command.ForceCouncil(_, var givenUp), _)
+        && !map.hasGivenUp(givenUp);
   }
 
   /// Announces the steward's answer as an [Event.CommandAnswered]. A duplicate answer is ignored.

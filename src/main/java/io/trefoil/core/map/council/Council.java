@@ -139,7 +139,7 @@ public final class Council {
     grants = new LeaseGrants(policy, rules);
     paxos = new CouncilPaxos(self, votes.council(), grants, barrier, outbox, rules, random);
     planner = new MapPlanner(policy, targets, rules);
-    joins = new JoinTracker(targets, view);
+    joins = new JoinTracker(targets, reports, view);
     this.rules = rules;
     nonce = new Nonce(random);
     stores = new RollbackDetector(self, this::isMember, votes.stores(), nonce, rules);

@@ -7,6 +7,7 @@ import io.trefoil.core.map.consensus.DurabilityBarrier;
 import io.trefoil.core.map.consensus.MapTurn;
 import io.trefoil.core.map.consensus.Outbox;
 import io.trefoil.core.map.protocol.ClusterMap;
+import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.Liveness;
 import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
@@ -51,6 +52,7 @@ public final class CouncilClient {
 
   private final NodeId self;
   private final MapMember own;
+  private final Growth growth;
   private final Lease lease;
   private final Duration memory;
   private final Duration pause;
@@ -122,6 +124,7 @@ public final class CouncilClient {
   /// @param self this node
   public CouncilClient(
       MapMember self,
+      Growth growth,
       MapPolicy policy,
       NodeView view,
       Outbox outbox,
@@ -129,6 +132,7 @@ public final class CouncilClient {
       Set<Rule> rules) {
     this.self = self.id();
     this.own = self;
+    this.growth = growth;
     this.barrier = barrier;
     this.aloneAfter =
         rules.contains(Rule.REFUSE_OLD_DISKS)
@@ -448,12 +452,15 @@ public final class CouncilClient {
   }
 
   private void report(ClusterMap to, ReplicaReport replicaReport, MapTurn turn) {
-    if (isDuplicate || yieldsToNamesake(turn)) {
+    if (isDuplicate
+        || yieldsToNamesake(turn)
+        || growth == Growth.JOINS_NO_SINGLE_NODE && to.wouldGetSecond(self)) {
       return;
     }
     sent.put(++number, new Sent(turn.now(), to.epoch()));
     sent.values().removeIf(old -> turn.nanos() - old.at.nanos() > 4 * pause.toNanos());
-    var report = new Report(number, replicaReport, view.store(), noncesOf(to.council()));
+    var report =
+        new Report(number, replicaReport, view.store(), noncesOf(to.council()), own.machine());
     last = Optional.of(report);
     to.council().forEach(member -> outbox.send(member, report, turn));
     if (hasMoved && !wasConfirmed) {

@@ -7,9 +7,11 @@ import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,10 +35,13 @@ import java.util.stream.Stream;
 /// There is one exception. While a zone is away, its seats go to the other zones, and one of those
 /// may get a majority. If that lasted, the loss of that zone would stop the whole cluster. So a
 /// zone with a majority gives up its last seat as soon as a zone with at least two fewer can take
-/// it.
+/// it. The same holds for a machine with several members.
 final class CouncilPlanner {
 
   private static final int SAFE = 3;
+
+  private static final Function<MapMember, String> ZONE = MapMember::zone;
+  private static final Function<MapMember, String> MACHINE = m -> m.onRing().machineOrOwn();
 
   private final Duration seatDelay;
 
@@ -68,14 +73,16 @@ final class CouncilPlanner {
     var others = new ArrayList<>(members);
     others.removeIf(m -> council.contains(m.id()) || !fit.test(m.id()) || !canBegin(m.id(), input));
     while (seats.size() < size && !others.isEmpty()) {
-      var next = others.stream().min(fewestOfZone(seats, known)).orElseThrow();
+      var next = others.stream().min(fewest(ZONE, seats, known)).orElseThrow();
       seats.add(next.id());
       others.remove(next);
     }
     if (seats.isEmpty()) {
       return council;
     }
-    others.stream().min(fewestOfZone(seats, known)).ifPresent(next -> spread(seats, next, known));
+    if (!spread(ZONE, seats, others, known)) {
+      spread(MACHINE, seats, others, known);
+    }
     council.stream()
         .filter(node -> !seats.contains(node) && mayReturn(known.get(node), snapshot))
         .limit(size - seats.size())
@@ -83,13 +90,26 @@ final class CouncilPlanner {
     return inOrder(council, seats.subList(0, GenesisSettings.odd(seats.size())));
   }
 
-  /// Gives a candidate the last seat of a zone that has a majority, if that is more even.
-  private static void spread(List<NodeId> seats, MapMember next, TreeMap<NodeId, MapMember> known) {
-    long allowed = Math.max(seats.size() / 2, seatsInZoneOf(next, seats, known) + 1);
-    seats.reversed().stream()
-        .filter(seat -> seatsInZoneOf(known.get(seat), seats, known) > allowed)
-        .findFirst()
-        .ifPresent(seat -> seats.set(seats.indexOf(seat), next.id()));
+  /// Gives a candidate the last seat of a zone or machine that has a majority, if that is more
+  /// even.
+  ///
+  /// @return whether it has done so
+  private static boolean spread(
+      Function<MapMember, String> domain,
+      List<NodeId> seats,
+      List<MapMember> candidates,
+      TreeMap<NodeId, MapMember> known) {
+    if (candidates.isEmpty()) {
+      return false;
+    }
+    MapMember next = Collections.min(candidates, fewest(domain, seats, known));
+    long allowed = Math.max(seats.size() / 2, seatsBeside(next, domain, seats, known) + 1);
+    var crowded =
+        seats.reversed().stream()
+            .filter(seat -> seatsBeside(known.get(seat), domain, seats, known) > allowed)
+            .findFirst();
+    crowded.ifPresent(seat -> seats.set(seats.indexOf(seat), next.id()));
+    return crowded.isPresent();
   }
 
   /// Whether a member can join the council now: it is alive and has reported. Without a report its
@@ -116,14 +136,21 @@ final class CouncilPlanner {
     return member.status() != MemberStatus.LEAVING && !snapshot.hasLeft(member.id());
   }
 
-  private static Comparator<MapMember> fewestOfZone(
-      List<NodeId> seats, TreeMap<NodeId, MapMember> known) {
-    return Comparator.<MapMember>comparingLong(m -> seatsInZoneOf(m, seats, known))
+  /// Prefers the fewest seats in this domain, then in the zone, then on the machine.
+  private static Comparator<MapMember> fewest(
+      Function<MapMember, String> domain, List<NodeId> seats, TreeMap<NodeId, MapMember> known) {
+    return Comparator.<MapMember>comparingLong(m -> seatsBeside(m, domain, seats, known))
+        .thenComparingLong(m -> seatsBeside(m, ZONE, seats, known))
+        .thenComparingLong(m -> seatsBeside(m, MACHINE, seats, known))
         .thenComparing(MapMember::id);
   }
 
-  private static long seatsInZoneOf(
-      MapMember member, List<NodeId> seats, TreeMap<NodeId, MapMember> known) {
-    return seats.stream().filter(seat -> known.get(seat).zone().equals(member.zone())).count();
+  /// The number of seats in a member's zone, or on its machine.
+  private static long seatsBeside(
+      MapMember member,
+      Function<MapMember, String> domain,
+      List<NodeId> seats,
+      TreeMap<NodeId, MapMember> known) {
+    return seats.stream().map(known::get).map(domain).filter(domain.apply(member)::equals).count();
   }
 }

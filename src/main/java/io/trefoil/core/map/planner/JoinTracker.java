@@ -45,6 +45,7 @@ public final class JoinTracker {
   private static final Duration STALLED = Duration.ofMinutes(1);
 
   private final TargetSets targets;
+  private final ReplicaReports reports;
   private final NodeView view;
   private final LivenessTracker liveness = new LivenessTracker();
 
@@ -63,7 +64,9 @@ public final class JoinTracker {
   /// A tracker that knows no map yet.
   ///
   /// @param targets computes the shares; it is asked only while a member is joining
-  public JoinTracker(TargetSets targets, NodeView view) {
+  /// @param reports those that this node gets, if it is on the council
+  public JoinTracker(TargetSets targets, ReplicaReports reports, NodeView view) {
+    this.reports = reports;
     this.targets = targets;
     this.view = view;
   }
@@ -185,8 +188,20 @@ public final class JoinTracker {
   private JoinProgress measure(NodeId node, Now now) {
     ClusterMap inForce = map.orElseThrow();
     List<ReplicaSet> share = shares.get(node).stream().map(inForce::replicaSet).toList();
-    int left = (int) share.stream().filter(set -> !set.old().contains(node)).count();
+    int left =
+        (int)
+            shares.get(node).stream()
+                .filter(partition -> !hasCopied(node, partition, inForce))
+                .count();
     return new JoinProgress(member(node), share.size(), left, obstacle(node, share, now));
+  }
+
+  /// A move ends only when all its new voters have copied the partition. If there are several, the
+  /// map shows no progress for a long time.
+  private boolean hasCopied(NodeId node, int partition, ClusterMap inForce) {
+    ReplicaSet set = inForce.replicaSet(partition);
+    return set.old().contains(node)
+        || set.contains(node) && reports.isComplete(node, partition, set.epoch());
   }
 
   private Optional<String> obstacle(NodeId node, List<ReplicaSet> share, Now now) {

@@ -2,6 +2,7 @@ package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.MapMember;
+import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
@@ -37,7 +38,8 @@ final class MemberPlanner {
         admit(alive, members, input);
       }
     }
-    members.byId.replaceAll((_, member) -> member.with(status(member, members, input)));
+    members.byId.replaceAll(
+        (_, member) -> member.with(status(member, members, input)).on(machine(member, input)));
     return List.copyOf(members.byId.values());
   }
 
@@ -125,10 +127,20 @@ final class MemberPlanner {
         seen.id(),
         name,
         seen.zone(),
+        known.machine(),
         seen.weight(),
         seen.address(),
         known.status(),
         known.isJoining());
+  }
+
+  private static String machine(MapMember member, PlannerInput input) {
+    return input
+        .reports()
+        .lastOf(member.id())
+        .filter(_ -> input.map().version() >= MapMember.MACHINE_VERSION)
+        .map(Report::machine)
+        .orElse(member.machine());
   }
 
   private MemberStatus status(MapMember member, Members members, PlannerInput input) {

@@ -62,7 +62,10 @@ public final class ReplicaReports {
         || report.number() > before.report.number()
         || !isSameProcess(report, before.report) && nanos - before.nanos > PACKET_LIFE.toNanos()) {
       var replicaReport = report.replicaReport();
-      boolean same = before != null && before.report.replicaReport().hasSameStates(replicaReport);
+      boolean same =
+          before != null
+              && before.report.replicaReport().hasSameStates(replicaReport)
+              && before.report.machine().equals(report.machine());
       changes += same ? 0 : 1;
       unreported.remove(from);
       heard.putLast(
@@ -125,7 +128,8 @@ public final class ReplicaReports {
         .toList();
   }
 
-  /// Grows whenever a report tells other states of the replicas than the one before.
+  /// Grows whenever a report tells other states of the replicas, or another machine, than the one
+  /// before.
   public long changes() {
     return changes;
   }

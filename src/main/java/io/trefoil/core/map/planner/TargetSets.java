@@ -43,7 +43,7 @@ public final class TargetSets {
     var active =
         members.stream()
             .filter(member -> member.status() == MemberStatus.ACTIVE)
-            .map(member -> new RingMember(member.id(), member.zone(), member.weight()))
+            .map(MapMember::onRing)
             .toList();
     if (last.filter(known -> known.isOf(active, shape)).isEmpty()) {
       var next =

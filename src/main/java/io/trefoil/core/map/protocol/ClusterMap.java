@@ -132,6 +132,11 @@ public record ClusterMap(
         && nodes.stream().flatMap(node -> member(node).stream()).allMatch(MapMember::isLost);
   }
 
+  /// Whether a node that is not a member would be the second one.
+  public boolean wouldGetSecond(NodeId node) {
+    return members.size() == 1 && !contains(node);
+  }
+
   /// Whether a node votes anywhere: on the council, or for any partition.
   public boolean hasVote(NodeId id) {
     return council.contains(id) || replicaSets.stream().anyMatch(set -> set.contains(id));

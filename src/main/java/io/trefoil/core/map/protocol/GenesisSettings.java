@@ -5,7 +5,6 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.Ring;
-import io.trefoil.core.ring.RingMember;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,8 +47,7 @@ public record GenesisSettings(
   /// @param clusterId a random number
   /// @param members the seeds, in any order, without duplicates
   public ClusterMap found(long clusterId, List<MapMember> members) {
-    var ringMembers =
-        members.stream().map(m -> new RingMember(m.id(), m.zone(), m.weight())).toList();
+    var ringMembers = members.stream().map(MapMember::onRing).toList();
     var shared = new LinkedHashMap<List<NodeId>, ReplicaSet>();
     var replicaSets =
         new Ring(ringMembers, partitions, virtualNodes)

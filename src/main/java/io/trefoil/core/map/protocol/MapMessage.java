@@ -134,7 +134,14 @@ public sealed interface MapMessage {
   /// @param number counts the reports of one process, from a random number on
   /// @param store how far the sender's store has come
   /// @param nonces the nonces that the council members gave to the sender
-  record Report(long number, ReplicaReport replicaReport, StoreProgress store, List<Long> nonces)
+  /// @param machine as in [MapMember]. Membership does not carry it, because older nodes would drop
+  ///   it from the claims that they pass on
+  record Report(
+      long number,
+      ReplicaReport replicaReport,
+      StoreProgress store,
+      List<Long> nonces,
+      String machine)
       implements MapMessage {}
 
   /// How far a node's store has come.

@@ -3,7 +3,6 @@ package io.trefoil.core.map.protocol;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Ring;
-import io.trefoil.core.ring.RingMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -99,8 +98,7 @@ public record Preview(List<Handover> moves, int total, double peakToMean, List<S
   }
 
   private static List<List<NodeId>> sets(ClusterMap map, List<MapMember> members) {
-    var ringMembers =
-        members.stream().map(m -> new RingMember(m.id(), m.zone(), m.weight())).toList();
+    var ringMembers = members.stream().map(MapMember::onRing).toList();
     return new Ring(ringMembers, map.partitions(), map.virtualNodes()).replicas(map.replication());
   }
 }

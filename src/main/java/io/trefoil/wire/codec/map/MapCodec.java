@@ -152,6 +152,7 @@ public final class MapCodec {
         .setId(member.id().bits())
         .setName(member.name())
         .setZone(member.zone())
+        .setMachine(member.machine())
         .setWeight(member.weight())
         .setAddress(ModelCodec.encode(member.address()))
         .setStatus(encode(member.status()))
@@ -182,6 +183,7 @@ public final class MapCodec {
         ModelCodec.node(wire.getId()),
         ModelCodec.name(wire.getName()),
         ModelCodec.name(wire.getZone()),
+        ModelCodec.name(wire.getMachine()),
         ModelCodec.weight(wire.getWeight()),
         ModelCodec.decode(wire.getAddress()),
         wire.getLost() ? MemberStatus.LOST : decode(wire.getStatus()),

@@ -34,6 +34,7 @@ final class ReportCodec {
         .setBytes(replicaReport.bytes())
         .setStore(MapCodec.encode(report.store()))
         .addAllNonces(report.nonces())
+        .setMachine(report.machine())
         .build();
   }
 
@@ -50,7 +51,8 @@ final class ReportCodec {
             wire.getKeys(),
             wire.getBytes()),
         MapCodec.decode(wire.getStore()),
-        nonces(wire.getNoncesList()));
+        nonces(wire.getNoncesList()),
+        ModelCodec.name(wire.getMachine()));
   }
 
   private static List<Long> nonces(List<Long> wire) throws UndecodableException {

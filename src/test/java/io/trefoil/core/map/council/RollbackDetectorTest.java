@@ -179,7 +179,7 @@ class RollbackDetectorTest {
   }
 
   private Report reportOf(StoreProgress told, List<Long> nonces) {
-    return new Report(++reports, ReplicaReport.nothing(1), told, nonces);
+    return new Report(++reports, ReplicaReport.nothing(1), told, nonces, "");
   }
 
   private List<Remembered> written() {

@@ -132,7 +132,7 @@ final class MapPlannerTest {
   @Test
   void whatAMemberSaysOfItselfGoesIntoTheMap() {
     found(3);
-    there(new MapMember(id(2), "node-2", "west", 7, address(22), MemberStatus.ACTIVE, false));
+    there(new MapMember(id(2), "node-2", "west", "", 7, address(22), MemberStatus.ACTIVE, false));
     step();
     var member = map.member(id(2)).orElseThrow();
     assertEquals("west", member.zone());

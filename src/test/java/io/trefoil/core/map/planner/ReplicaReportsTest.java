@@ -104,7 +104,7 @@ final class ReplicaReportsTest {
 
   private static Report report(long number, long start) {
     return new Report(
-        number, ReplicaReport.nothing(1), new StoreProgress(start, 1, 0, 0), List.of());
+        number, ReplicaReport.nothing(1), new StoreProgress(start, 1, 0, 0), List.of(), "");
   }
 
   private void report(NodeId from, List<Integer> surplus) {

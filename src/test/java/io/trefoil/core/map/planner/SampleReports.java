@@ -11,6 +11,6 @@ final class SampleReports {
   private SampleReports() {}
 
   static Report of(long number, ReplicaReport replicas) {
-    return new Report(number, replicas, new StoreProgress(1, 1, 0, 0), List.of());
+    return new Report(number, replicas, new StoreProgress(1, 1, 0, 0), List.of(), "");
   }
 }

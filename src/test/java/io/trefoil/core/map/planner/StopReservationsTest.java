@@ -166,7 +166,8 @@ final class StopReservationsTest {
   }
 
   private static Report report(long number) {
-    return new Report(number, ReplicaReport.nothing(1), new StoreProgress(5, 1, 0, 0), List.of());
+    return new Report(
+        number, ReplicaReport.nothing(1), new StoreProgress(5, 1, 0, 0), List.of(), "");
   }
 
   @Test

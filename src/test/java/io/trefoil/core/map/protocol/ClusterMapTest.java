@@ -13,7 +13,6 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.Ring;
-import io.trefoil.core.ring.RingMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -62,8 +61,7 @@ final class ClusterMapTest {
   @Test
   void theFirstMapFollowsTheRing() {
     var members = members(7);
-    var ringMembers =
-        members.stream().map(m -> new RingMember(m.id(), m.zone(), m.weight())).toList();
+    var ringMembers = members.stream().map(MapMember::onRing).toList();
     var expected = new Ring(ringMembers, PARTITIONS, 16).replicas(3);
     var sets = founded(members).replicaSets();
     assertEquals(expected, sets.stream().map(ReplicaSet::old).toList());
