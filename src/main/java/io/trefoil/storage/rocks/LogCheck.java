@@ -1,84 +1,106 @@
 package io.trefoil.storage.rocks;
 
+import io.trefoil.storage.rocks.LogFile.TornEnd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
+import java.util.ArrayList;
+import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/// Verifies the checksums of one of RocksDB's logs, before RocksDB reads it.
+/// Verifies the logs of a database before RocksDB reads them, and finds their torn end.
 ///
 /// RocksDB's own check is not enough. One wrong bit in the type of a record makes it loop for ever.
-/// And the option that lets it open a database with a missing table also lets it skip damaged
-/// records silently.
+/// The option that lets it open a database with a missing table also lets it skip damaged records
+/// silently. And it cannot tell a hole in what was never synced from a hole in acknowledged data.
 ///
-/// A log consists of blocks of 32 KiB, which hold whole records. A record has four bytes of
-/// checksum, two of length, one of type, and its content. The last record may be incomplete, or
-/// followed by zeros; the [SyncWatermark] tells whether something that was synced is missing then.
+/// The [SyncWatermark] tells them apart, but after a loss of power it may be behind by many
+/// seconds. So each entry ends with a *sync note*: the sequence number up to which the log was
+/// synced when the entry was written. A note behind a hole can prove that the hole is in
+/// acknowledged data. Record boundaries are unknown there, so a note is found by the random number
+/// on both its sides, which no client can know and put into a value.
 final class LogCheck {
 
-  private static final int BLOCK_BYTES = 32 << 10;
-  private static final int LENGTH_AT = 4;
-  private static final int TYPE_AT = 6;
-  private static final int HEADER_BYTES = 7;
+  private static final int NOTE_BYTES = 3 * Long.BYTES;
 
-  /// Types 1 to 4 are a whole entry, and its first, middle and last part. The other types belong to
-  /// options that the store does not use.
-  private static final int LAST_TYPE = 4;
+  /// An entry begins with its first sequence number, and the count of its numbers.
+  private static final int HEAD_BYTES = Long.BYTES + Integer.BYTES;
 
-  /// RocksDB rotates each checksum, and adds a constant.
-  private static final int MASK_ROTATION = 15;
+  private final List<TornEnd> torn = new ArrayList<>();
+  private long whole;
+  private long noted;
 
-  private static final int MASK_DELTA = 0xa282ead8;
+  /// The random number of the last note before the torn end; 0 if there is none.
+  private long salt;
 
-  private final Path file;
-  private boolean hasEnded;
+  private LogCheck() {}
 
-  private LogCheck(Path file) {
-    this.file = file;
+  /// The bytes of a sync note.
+  static byte[] note(long salt, long synced) {
+    ByteBuffer note = ByteBuffer.allocate(NOTE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    return note.putLong(salt).putLong(synced).putLong(salt).array();
   }
 
-  /// @throws RocksDBException if the log is damaged
-  static void verify(Path file) throws RocksDBException, IOException {
-    var check = new LogCheck(file);
-    byte[] block = new byte[BLOCK_BYTES];
-    try (InputStream in = Files.newInputStream(file)) {
-      for (int read; (read = in.readNBytes(block, 0, BLOCK_BYTES)) > 0; ) {
-        check.verifyBlock(ByteBuffer.wrap(block, 0, read).order(ByteOrder.LITTLE_ENDIAN));
+  /// @param logs the oldest first
+  /// @throws RocksDBException if one is damaged in a way that a loss of power cannot cause
+  static LogCheck of(List<Path> logs) throws RocksDBException, IOException {
+    var check = new LogCheck();
+    for (Path log : logs) {
+      if (check.torn.isEmpty()) {
+        LogFile.read(log, check::read).ifPresent(check.torn::add);
+      } else {
+        check.torn.add(new TornEnd(log, 0, 0));
+      }
+    }
+    for (TornEnd end : check.torn) {
+      check.searchNotes(end);
+    }
+    return check;
+  }
+
+  /// The torn end of a log, and all later logs, whose entries build on the torn one.
+  List<TornEnd> torn() {
+    return torn;
+  }
+
+  /// The last sequence number before the torn end; 0 if the logs have none.
+  long whole() {
+    return whole;
+  }
+
+  /// The highest sequence number that a note in the torn end calls synced; 0 without such a note.
+  long noted() {
+    return noted;
+  }
+
+  private void read(ByteBuffer entry) {
+    if (entry.limit() >= HEAD_BYTES) {
+      whole = entry.getLong(0) + entry.getInt(Long.BYTES) - 1;
+    }
+    int at = entry.limit() - NOTE_BYTES;
+    if (at >= HEAD_BYTES && isNote(entry, at, entry.getLong(at))) {
+      salt = entry.getLong(at);
+    }
+  }
+
+  private void searchNotes(TornEnd end) throws IOException {
+    try (InputStream in = Files.newInputStream(end.file())) {
+      in.skipNBytes(end.offset() - end.offset() % LogFile.BLOCK_BYTES);
+      for (byte[] bytes; (bytes = in.readNBytes(LogFile.BLOCK_BYTES)).length > 0; ) {
+        ByteBuffer block = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        for (int at = 0; at + NOTE_BYTES <= bytes.length; at++) {
+          if (isNote(block, at, salt)) {
+            noted = Math.max(noted, block.getLong(at + Long.BYTES));
+          }
+        }
       }
     }
   }
 
-  private void verifyBlock(ByteBuffer block) throws RocksDBException {
-    int at = 0;
-    while (at + HEADER_BYTES <= block.limit()) {
-      int length = Short.toUnsignedInt(block.getShort(at + LENGTH_AT));
-      int type = block.get(at + TYPE_AT);
-      int end = at + HEADER_BYTES + length;
-      if (type == 0 && length == 0) {
-        hasEnded = true;
-        return;
-      }
-      if (hasEnded || type < 1 || type > LAST_TYPE || end > BLOCK_BYTES) {
-        throw damage("an invalid record");
-      }
-      if (end <= block.limit() && block.getInt(at) != checksum(block, at + TYPE_AT, end)) {
-        throw damage("a checksum mismatch");
-      }
-      at = end;
-    }
-  }
-
-  private static int checksum(ByteBuffer block, int from, int end) {
-    CRC32C sum = new CRC32C();
-    sum.update(block.slice(from, end - from));
-    return Integer.rotateRight((int) sum.getValue(), MASK_ROTATION) + MASK_DELTA;
-  }
-
-  private RocksDBException damage(String what) {
-    return DamageMark.damage("the log " + file.getFileName() + " has " + what);
+  private static boolean isNote(ByteBuffer bytes, int at, long salt) {
+    return salt != 0 && bytes.getLong(at) == salt && bytes.getLong(at + 2 * Long.BYTES) == salt;
   }
 }

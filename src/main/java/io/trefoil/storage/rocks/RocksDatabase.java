@@ -3,11 +3,13 @@ package io.trefoil.storage.rocks;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.StoreSettings;
+import io.trefoil.storage.rocks.LogFile.TornEnd;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -135,6 +137,7 @@ public final class RocksDatabase implements AutoCloseable {
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   private final SyncWatermark watermark;
+  private final long salt = new SecureRandom().nextLong();
 
   private RocksDatabase(
       RocksDB db,
@@ -158,6 +161,7 @@ public final class RocksDatabase implements AutoCloseable {
   public static RocksDatabase open(DataDirectory directory, long memoryBytes)
       throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
+    dropTornEnds(directory.databaseFolder(), synced);
     return open(directory.databaseFolder(), synced, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
   }
 
@@ -167,7 +171,16 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException as [#open]
   static RocksDatabase openReadOnly(DataDirectory directory) throws RocksDBException, IOException {
     SyncWatermark synced = SyncWatermark.readOnly(directory.watermarkFile());
-    return open(directory.databaseFolder(), synced, RocksDB::openReadOnly);
+    checkFiles(directory.databaseFolder(), synced);
+    WALRecoveryMode mode =
+        checkLogs(directory.databaseFolder(), synced).isEmpty()
+            ? WALRecoveryMode.TolerateCorruptedTailRecords
+            : WALRecoveryMode.PointInTimeRecovery;
+    return open(
+        directory.databaseFolder(),
+        synced,
+        (options, path, families, handles) ->
+            RocksDB.openReadOnly(options.setWalRecoveryMode(mode), path, families, handles));
   }
 
   /// Opens a database for reading, although tables may be damaged or missing. Reading from these
@@ -180,18 +193,22 @@ public final class RocksDatabase implements AutoCloseable {
     if (Files.notExists(folder.resolve(CURRENT))) {
       throw missingCurrent();
     }
-    return open(
-        folder,
-        SyncWatermark.readOnly(watermark),
-        (options, path, families, handles) ->
-            RocksDB.openReadOnly(
-                options
-                    .setParanoidChecks(false)
-                    .setMaxOpenFiles(REPAIR_OPEN_FILES)
-                    .setTableCacheNumshardbits(0),
-                path,
-                families,
-                handles));
+    SyncWatermark synced = SyncWatermark.readOnly(watermark);
+    dropTornEnds(folder, synced);
+    return open(folder, synced, RocksDatabase::openLeniently);
+  }
+
+  private static RocksDB openLeniently(
+      DBOptions options,
+      String path,
+      List<ColumnFamilyDescriptor> families,
+      List<ColumnFamilyHandle> handles)
+      throws RocksDBException {
+    options
+        .setParanoidChecks(false)
+        .setMaxOpenFiles(REPAIR_OPEN_FILES)
+        .setTableCacheNumshardbits(0);
+    return RocksDB.openReadOnly(options, path, families, handles);
   }
 
   /// A way to open a database.
@@ -208,12 +225,9 @@ public final class RocksDatabase implements AutoCloseable {
   /// @param limit when to give up
   public static RocksDatabase open(DataDirectory directory, Opener opener, Duration limit)
       throws RocksDBException, IOException {
-    return open(
-        directory.databaseFolder(),
-        SyncWatermark.open(directory.watermarkFile()),
-        opener,
-        limit,
-        StoreSettings.TOOL_BYTES);
+    SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
+    dropTornEnds(directory.databaseFolder(), synced);
+    return open(directory.databaseFolder(), synced, opener, limit, StoreSettings.TOOL_BYTES);
   }
 
   private static RocksDatabase open(Path folder, SyncWatermark synced, Opener opener)
@@ -224,7 +238,6 @@ public final class RocksDatabase implements AutoCloseable {
   private static RocksDatabase open(
       Path folder, SyncWatermark synced, Opener opener, Duration limit, long memoryBytes)
       throws RocksDBException, IOException {
-    checkFiles(folder, synced);
     Cache cache = new LRUCache(memoryBytes, BLOCK_CACHE_PART_BITS, false, INDEX_CACHE_SHARE);
     var buffers = new WriteBufferManager(memoryBytes / 2, cache);
     BloomFilter filter = new BloomFilter(BLOOM_BITS_PER_KEY);
@@ -289,11 +302,67 @@ public final class RocksDatabase implements AutoCloseable {
       throw missingCurrent();
     }
     new ManifestChecksum(folder).verify();
-    for (Path log : files(folder, "*.log")) {
-      LogCheck.verify(log);
+  }
+
+  /// Checks the files, and cuts off what a loss of power has torn. The MANIFEST has no watermark,
+  /// so its end is cut off only if nothing but zeros is lost.
+  private static void dropTornEnds(Path folder, SyncWatermark synced)
+      throws RocksDBException, IOException {
+    checkFiles(folder, synced);
+    for (Path manifest : files(folder, "MANIFEST-*")) {
+      Optional<TornEnd> end =
+          isCurrent(manifest) ? LogFile.read(manifest, _ -> {}) : Optional.empty();
+      if (end.isPresent() && end.get().isBlank()) {
+        end.get().drop();
+      }
+    }
+    // The newest goes first, so that an interruption leaves no entries behind a gap.
+    for (TornEnd end : checkLogs(folder, synced).reversed()) {
+      end.drop();
     }
   }
 
+  private static boolean isCurrent(Path manifest) throws IOException {
+    Path current = manifest.resolveSibling(CURRENT);
+    return Files.exists(current)
+        && Files.readString(current, StandardCharsets.ISO_8859_1)
+            .equals(manifest.getFileName() + "\n");
+  }
+
+  /// The parts of the logs that a loss of power has torn.
+  ///
+  /// @throws RocksDBException if a log is damaged, or a part that looks torn was synced
+  private static List<TornEnd> checkLogs(Path folder, SyncWatermark watermark)
+      throws RocksDBException, IOException {
+    LogCheck logs = LogCheck.of(files(folder, "[0-9]*.log"));
+    long synced = Math.max(watermark.read(), logs.noted());
+    if (!logs.torn().isEmpty() && logs.whole() < synced && !tablesReach(synced, folder)) {
+      throw DamageMark.damage(
+          "the log %s has a hole or ends early, but was synced up to entry %d"
+              .formatted(logs.torn().getFirst().file().getFileName(), synced));
+    }
+    return logs.torn();
+  }
+
+  /// Whether the tables alone have all entries up to a sequence number, as they do before the first
+  /// write to a new log. RocksDB is made to look for the logs in a folder that has none.
+  private static boolean tablesReach(long sequence, Path folder)
+      throws RocksDBException, IOException {
+    String elsewhere = folder.toAbsolutePath().getParent().toString();
+    Opener withoutLogs =
+        (options, path, families, handles) ->
+            openLeniently(options.setWalDir(elsewhere), path, families, handles);
+    try (RocksDatabase tables = open(folder, SyncWatermark.unknown(), withoutLogs)) {
+      return tables.db.getLatestSequenceNumber() >= sequence;
+    } catch (RocksDBException failure) {
+      if (DamageMark.isDamage(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /// The files with such names, in the order of their numbers.
   private static List<Path> files(Path folder, String glob) throws IOException {
     List<Path> found = new ArrayList<>();
     if (Files.exists(folder)) {
@@ -301,6 +370,7 @@ public final class RocksDatabase implements AutoCloseable {
         files.forEach(found::add);
       }
     }
+    found.sort(Comparator.comparing((Path file) -> file.toString().length()).thenComparing(f -> f));
     return found;
   }
 
@@ -366,11 +436,12 @@ public final class RocksDatabase implements AutoCloseable {
         : Optional.of(RowCache.ABSENT);
   }
 
-  /// Writes a batch. Batches are written one at a time, so that the sequence number tells what was
-  /// synced.
+  /// Writes a batch, with a [sync note][LogCheck] at its end. Batches are written one at a time, so
+  /// that the sequence number tells what was synced.
   ///
   /// @param durable whether the batch must be synced before this returns
   synchronized void write(WriteBatch batch, boolean durable) throws RocksDBException {
+    batch.putLogData(LogCheck.note(salt, watermark.read()));
     db.write(durable ? withSync : withoutSync, batch);
     if (durable) {
       watermark.raise(db.getLatestSequenceNumber());

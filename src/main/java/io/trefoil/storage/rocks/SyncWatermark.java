@@ -44,6 +44,11 @@ final class SyncWatermark {
     return new SyncWatermark(ByteBuffer.wrap(Arrays.copyOf(bytes, BYTES)));
   }
 
+  /// A watermark that demands nothing, and has no file.
+  static SyncWatermark unknown() {
+    return new SyncWatermark(ByteBuffer.allocate(BYTES));
+  }
+
   /// The sequence number up to which the log was synced; 0 if unknown, for example because a loss
   /// of power left the file incomplete.
   long read() {
