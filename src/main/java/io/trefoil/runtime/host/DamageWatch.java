@@ -103,8 +103,8 @@ final class DamageWatch {
     if (isAnyForced()) {
       if (isFirstWait()) {
         LOG.warnf(
-            "%s is kept, because partitions were forced and may lack writes that it has. Delete it"
-                + " if you do not need them.",
+            "%s is kept, because partitions were forced. It may have the only copy of some writes,"
+                + " so move it to another disk if you need its space.",
             folder);
       }
     } else if (health.isStableIn(node.maps().epoch())) {
@@ -161,8 +161,9 @@ final class DamageWatch {
         .map(
             folder ->
                 ("The node's store was damaged, and is set aside in %s. The node waits for the other"
-                        + " nodes of its cluster. If none has the data, delete that folder, restart"
-                        + " the node, and restore a backup.")
+                        + " nodes of its cluster. Keep that folder: it may have the only copy of the"
+                        + " data. If no other node has the data, move the folder out of the data"
+                        + " directory, restart the node, and restore a backup.")
                     .formatted(folder))
         .map(reason -> new Readiness(false, reason, readiness.data()))
         .orElse(readiness);

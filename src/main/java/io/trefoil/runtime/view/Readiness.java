@@ -133,7 +133,7 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
     }
     if (node.isSecondCluster()) {
       return "The node is a cluster of its own, while another one has the same name. If it has lost"
-          + " its disk, stop it, delete its data directory, and start it again.";
+          + " its disk, stop it, move its data directory away, and start it again.";
     }
     if (node.refusal().isPresent()) {
       return refusal(node.maps());

@@ -92,6 +92,7 @@ class DamageWatchTest {
       during(() -> cluster.statuses.get("c").readiness().data().get("epoch").equals(0L));
       String reason = cluster.statuses.get("c").readiness().reason();
       assertTrue(reason.contains("is set aside in " + folder.resolve("c/set-aside")), reason);
+      assertFalse(reason.contains("delete"), reason);
     }
   }
 
