@@ -9,6 +9,7 @@ import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.RestoreState;
+import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,14 +63,22 @@ public final class PendingAdminCommands {
     return replicas.orElse(map.replication());
   }
 
-  /// The next map, which differs only in its restore state; empty if no command asks for one.
+  /// The next map, which has another restore state; empty if no command asks for one.
   public Optional<ClusterMap> opened(ClusterMap map) {
     return opening
         .map(command -> map.restoreState().opened(command.replaces()))
         .filter(state -> !state.equals(map.restoreState()))
-        .map(
-            state ->
-                map.next(map.members(), map.council(), map.replicaSets()).withRestoreState(state));
+        .map(state -> map.next(map.members(), map.council(), fenced(map)).withRestoreState(state));
+  }
+
+  /// The opening gives every partition a new epoch. So a voter that knows of it refuses a proposer
+  /// that does not, and that would go on with the writes of the restore.
+  private static List<ReplicaSet> fenced(ClusterMap map) {
+    return map.restoreState().isClosed()
+        ? map.replicaSets().stream()
+            .map(set -> set.awaiting(map.epoch() + 1, set.absent()))
+            .toList()
+        : map.replicaSets();
   }
 
   /// The status that each member should get, by member name.
