@@ -183,8 +183,10 @@ public final class Caller {
 
   /// Mixes the caller's name into the request's Idempotency-Key. Otherwise two clients that choose
   /// the same Idempotency-Key would get each other's outcomes. Callers without a token all share
-  /// one namespace, because their retry may come from another address.
-  Request scoped(Request request) {
+  /// one namespace, because their retry may come from another address. It also marks the requests
+  /// of a restore.
+  Request scoped(Request original) {
+    Request request = original.asRestore(isRestoring);
     if (request.idempotency() == 0 || realm == Realm.ANONYMOUS) {
       return request;
     }

@@ -51,6 +51,16 @@ class CallerTest {
     assertEquals(0, scoped(Realm.TOKEN_FILE, "shop", "10.0.0.1", 0));
   }
 
+  @Test
+  void onlyTheRequestsOfARestoreAreMarked() {
+    var caller =
+        new Caller(Realm.ANONYMOUS, new ClientRights("", List.of()), null, () -> true, null);
+    Request delete = Request.of(new Operation.Delete(new Key("a"), new Condition.Present()));
+
+    assertEquals(delete, caller.scoped(delete));
+    assertEquals(delete.asRestore(true), caller.restoring().scoped(delete));
+  }
+
   private static long scoped(Realm realm, String name, String address, long idempotency) {
     var origin = new Caller.Origin(SocketAddress.inetSocketAddress(50_000, address), () -> "");
     var delete = new Operation.Delete(new Key("a"), new Condition.Present());

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Release;
@@ -119,6 +123,24 @@ class ClosedClusterTest {
     cluster.world.apply(new Fault.Install(2, Release.THIS));
 
     awaitAll(RestoreState.CLOSED);
+  }
+
+  @Test
+  void aRestoreSendsNothingThatAnEarlierReleaseWouldDrop() {
+    cluster.world.setAwaitsRestore(cluster.world.host(0), true);
+    cluster.world.setRelease(cluster.world.host(2), Release.EARLIER);
+    start();
+    awaitAll(RestoreState.CLOSED);
+    List<Optional<Outcome>> outcomes = new ArrayList<>();
+
+    for (int n = 0; n < 20; n++) {
+      var put = Request.of(Cluster.put(new Key("key " + n), "saved", new Condition.Always()));
+      assertTrue(cluster.world.ask(cluster.world.host(0), put.asRestore(true), outcomes::add));
+    }
+
+    cluster.await(SOON, "all are answered", () -> outcomes.size() == 20);
+    assertTrue(outcomes.stream().allMatch(each -> each.orElseThrow() instanceof Outcome.Done));
+    cluster.assertClean();
   }
 
   private void start() {

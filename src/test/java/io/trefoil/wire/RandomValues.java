@@ -261,7 +261,8 @@ public final class RandomValues {
           case 3 -> new Operation.Call(key, value(300).bytes(), condition());
           default -> new Operation.Add(key, bits(), size(0), condition(), bits(), bits());
         };
-    return new Request(change, Request.Ack.QUORUM, bits(), size(0), millis(0), size(1), bits() < 0);
+    return new Request(change, Request.Ack.QUORUM, bits(), size(0), millis(0), size(1), bits() < 0)
+        .asRestore(bits() < 0);
   }
 
   MapBallot mapBallot() {

@@ -105,6 +105,8 @@ public sealed interface ChangeResult {
     SUPERSEDED,
     /// The key is reserved for the store's own use.
     RESERVED_KEY,
+    /// The change belongs to a restore, and the cluster has been opened.
+    ALREADY_OPEN,
     /// The program is over the size limit.
     PROGRAM_TOO_LARGE,
     /// The program's reply is over the size limit.

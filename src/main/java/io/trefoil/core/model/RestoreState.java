@@ -13,6 +13,9 @@ public record RestoreState(Phase phase, long replaces) {
   /// The [io.trefoil.core.model.ClusterVersion] that any state other than [#NONE] needs.
   public static final int VERSION = 13;
 
+  /// The version from which proposers refuse a restore's writes in an open cluster.
+  public static final int LATER_VERSION = 14;
+
   /// The state of a cluster that was founded open, and replaces no other.
   public static final RestoreState NONE = new RestoreState(Phase.NEVER_CLOSED, 0);
 

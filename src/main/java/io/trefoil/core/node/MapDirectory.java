@@ -43,6 +43,11 @@ final class MapDirectory implements ClusterDirectory {
   }
 
   @Override
+  public boolean isClosed() {
+    return maps.map().filter(map -> map.restoreState().isClosed()).isPresent();
+  }
+
+  @Override
   public int partitionOf(Key key) {
     Optional<ClusterMap> map = maps.map();
     return map.isPresent() ? map.get().partitions().of(key) : 0;

@@ -35,6 +35,7 @@ import io.trefoil.core.model.Check;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.AcceptedChange;
 import io.trefoil.core.node.CloneFilter.Standing;
@@ -401,7 +402,7 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
       case Input.Asked(long number, ListRequest request, _) ->
           toListings(new Input.Asked<>(number, request), turn);
       case Input.Asked(long number, Request request, var source) ->
-          toRegisters(new Input.Asked<>(number, request, source), turn);
+          toRegisters(new Input.Asked<>(number, inThisVersion(request), source), turn);
       case Input.Told(Notice.Commanded(Command.OfBroadcast command)) ->
           toBroadcasts(new Input.Told<>(new Notice.Commanded(command)), turn);
       case Input.Told(Notice notice) ->
@@ -412,6 +413,11 @@ public final class Node implements Machine<Envelope, Alarm, Write> {
   /// A second cluster can still be backed up, because clients may have written to it.
   private boolean isRefused(ClientRequest request) {
     return refusal().isPresent() && !(request instanceof SnapshotRequest && isSecondCluster());
+  }
+
+  /// Older nodes could not read the refusal of a restore's write in a receipt.
+  private Request inThisVersion(Request request) {
+    return request.asRestore(request.isRestore() && maps.version() >= RestoreState.LATER_VERSION);
   }
 
   /// The answer to a watch or an admin command, if this process is refused. A node that replaces a

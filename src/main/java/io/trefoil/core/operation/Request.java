@@ -11,6 +11,8 @@ package io.trefoil.core.operation;
 /// @param timeoutMillis the time for an answer of any kind, above 0
 /// @param namesCondition whether the client named the condition, or its method implies it. The two
 ///   are different requests for an Idempotency-Key
+/// @param isRestore whether it belongs to the restore of a closed cluster, so that it must change
+///   nothing once the cluster is open
 public record Request(
     Operation operation,
     Ack ack,
@@ -18,7 +20,8 @@ public record Request(
     long sequence,
     long ttlMillis,
     long timeoutMillis,
-    boolean namesCondition)
+    boolean namesCondition,
+    boolean isRestore)
     implements ClientRequest {
 
   /// The timeout of a request that names none.
@@ -28,6 +31,18 @@ public record Request(
   /// in its condition.
   private static final int FRAME_BYTES = 56;
 
+  /// A request of an ordinary client.
+  public Request(
+      Operation operation,
+      Ack ack,
+      long idempotency,
+      long sequence,
+      long ttlMillis,
+      long timeoutMillis,
+      boolean namesCondition) {
+    this(operation, ack, idempotency, sequence, ttlMillis, timeoutMillis, namesCondition, false);
+  }
+
   /// An operation whose value never expires.
   public Request(Operation operation, Ack ack, long idempotency, long timeoutMillis) {
     this(operation, ack, idempotency, 0, 0, timeoutMillis, false);
@@ -35,18 +50,28 @@ public record Request(
 
   /// The same request with another timeout.
   public Request within(long millis) {
-    return new Request(operation, ack, idempotency, sequence, ttlMillis, millis, namesCondition);
+    return new Request(
+        operation, ack, idempotency, sequence, ttlMillis, millis, namesCondition, isRestore);
   }
 
   /// The same request with another [#idempotency] and [#sequence].
   public Request identifiedBy(long hash, long number) {
-    return new Request(operation, ack, hash, number, ttlMillis, timeoutMillis, namesCondition);
+    return new Request(
+        operation, ack, hash, number, ttlMillis, timeoutMillis, namesCondition, isRestore);
   }
 
   /// The same request with a time to live, in milliseconds.
   public Request expiringAfter(long millis) {
     return new Request(
-        operation, ack, idempotency, sequence, millis, timeoutMillis, namesCondition);
+        operation, ack, idempotency, sequence, millis, timeoutMillis, namesCondition, isRestore);
+  }
+
+  /// The same request with another [#isRestore].
+  public Request asRestore(boolean is) {
+    return is == isRestore
+        ? this
+        : new Request(
+            operation, ack, idempotency, sequence, ttlMillis, timeoutMillis, namesCondition, is);
   }
 
   /// When a value expires that this request writes at `wallMillis`; 0 for never. Both times are in

@@ -91,6 +91,10 @@ public final class OutcomeProblems {
       case SUPERSEDED -> unknown(new Reason.Superseded());
       case DISK_FULL -> notDone(new Reason.DiskFull(List.of()));
       case TIME_UNKNOWN -> notDone(new Reason.TimeUnknown());
+      case ALREADY_OPEN ->
+          unchanged(
+              ProblemKind.ALREADY_OPEN,
+              "The cluster is open, so it takes no request with the header Trefoil-Restore.");
       case RESERVED_KEY ->
           unchanged(
               ProblemKind.BAD_KEY,

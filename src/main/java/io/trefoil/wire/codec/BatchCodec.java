@@ -75,6 +75,7 @@ final class BatchCodec {
       TransactionCodec.encode(out, step);
     }
     out.varint(ModelProto.Change.SEQUENCE_FIELD_NUMBER, request.sequence());
+    out.bool(ModelProto.Change.IS_RESTORE_FIELD_NUMBER, request.isRestore());
     out.end(message);
   }
 
@@ -101,7 +102,8 @@ final class BatchCodec {
         sequence,
         ttlMillis,
         timeoutMillis,
-        namesCondition);
+        namesCondition,
+        in.bool(ModelProto.Change.IS_RESTORE_FIELD_NUMBER));
   }
 
   private static void encodeFunction(ProtoWriter out, Operation.BuiltIn change) {

@@ -36,6 +36,9 @@ final class Acceptance extends RoundTrip {
     ORDINARY,
     /// The other voters, because only this node has promised.
     FIRST_WRITE,
+    /// The other voters, for a write of a restore. A node that has missed the opening would
+    /// otherwise store the write, and a later round could find it there and have it chosen.
+    OWN_LAST,
     /// Only the nearest quorum, unless it is late or refuses. This is for a state that the next
     /// round replaces anyway (Moraru et al., EPaxos, 2013).
     THRIFTY
@@ -56,6 +59,9 @@ final class Acceptance extends RoundTrip {
   /// Whether phase 1 still needs a second voter.
   private boolean ifEmpty;
 
+  /// Whether the own replica is not asked until another voter has accepted.
+  private boolean isOwnLast;
+
   /// Null once the proposal is chosen, so that lingering does not keep the batches in memory.
   private Listener listener;
 
@@ -75,6 +81,9 @@ final class Acceptance extends RoundTrip {
     this.proposal = proposal;
     this.mode = mode;
     this.ifEmpty = mode == Mode.FIRST_WRITE;
+    this.isOwnLast =
+        mode == Mode.OWN_LAST
+            || ifEmpty && context.rules().contains(Rule.ACCEPT_OWN_FIRST_WRITE_LAST);
     this.listener = listener;
   }
 
@@ -111,9 +120,7 @@ final class Acceptance extends RoundTrip {
 
   @Override
   protected boolean mayAsk(NodeId voter) {
-    return !ifEmpty
-        || !voter.equals(context.self())
-        || !context.rules().contains(Rule.ACCEPT_OWN_FIRST_WRITE_LAST);
+    return !isOwnLast || !voter.equals(context.self());
   }
 
   @Override
@@ -130,6 +137,7 @@ final class Acceptance extends RoundTrip {
     }
     if (!mayAsk(context.self()) && !tally.granted().isEmpty()) {
       ifEmpty = false;
+      isOwnLast = false;
       askAlso(context.self(), turn);
     }
     if (mode == Mode.THRIFTY && tally.isRefused()) {

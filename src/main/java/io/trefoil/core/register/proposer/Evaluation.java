@@ -164,6 +164,10 @@ final class Evaluation {
   ///   time, or more room for its reply, than this round has left, or if it has to wait for the
   ///   lock
   private Optional<Supplier<ChangeResult>> plan(Request request) {
+    // A proposer that has missed the opening passes this check, but the voters refuse its epoch.
+    if (request.isRestore() && !context.directory().isClosed()) {
+      return Optional.of(() -> new ChangeResult.Invalid(ChangeResult.Cause.ALREADY_OPEN));
+    }
     if (context.trips().lacksTimeFor(request, now)) {
       return Optional.of(() -> new ChangeResult.Invalid(ChangeResult.Cause.TIME_UNKNOWN));
     }

@@ -127,9 +127,10 @@ final class PaxosRound {
   }
 
   /// Whether the round would build on this state of the node's own replica. A repair always
-  /// prepares, because it has to get above every promise that any voter has made.
+  /// prepares, because it has to get above every promise that any voter has made. So does a
+  /// restore, whose write the own replica must not [accept first][Acceptance.Mode#OWN_LAST].
   boolean maySkipPrepare(Register own) {
-    return !work.isRepair() && term.continuesFrom(own, voters());
+    return !work.isRepair() && !work.hasRestore() && term.continuesFrom(own, voters());
   }
 
   /// Phase 1: asks a quorum to promise a new ballot, and to report what it has accepted.
@@ -250,6 +251,9 @@ final class PaxosRound {
   private Acceptance.Mode modeFor(Record next) {
     if (isFirstWrite) {
       return Acceptance.Mode.FIRST_WRITE;
+    }
+    if (work.hasRestore() && voters().contains(context.self()) && voters().all().size() > 1) {
+      return Acceptance.Mode.OWN_LAST;
     }
     boolean onlyLocks =
         next.lock().isPresent()

@@ -4,6 +4,7 @@ import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.quorum.RoundTrip;
 import java.util.LinkedHashSet;
@@ -37,6 +38,18 @@ record RoundWork(
 
   boolean isRepair() {
     return restored.isPresent();
+  }
+
+  /// Whether a change of the round belongs to a restore.
+  boolean hasRestore() {
+    for (Submission each : batches) {
+      for (Request change : each.batch().changes()) {
+        if (change.isRestore()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// Whether there are batches, and none of them changes the key.

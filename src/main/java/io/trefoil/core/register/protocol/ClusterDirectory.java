@@ -32,6 +32,11 @@ public interface ClusterDirectory {
   /// use the same ballot twice.
   boolean mayCoordinate();
 
+  /// Whether this node's map says that the cluster waits for its restore.
+  default boolean isClosed() {
+    return false;
+  }
+
   /// The voters of a partition; empty while the node has no map, or if there is no such partition.
   Optional<ReplicaSet> replicaSet(int partition);
 
