@@ -2518,6 +2518,11 @@ components:
       type: object
       properties:
         replaces: {type: string, description: The id of the lost cluster whose clients should move to this one.}
+        descent:
+          type: array
+          maxItems: 20
+          items: {type: string}
+          description: The names of the backups through which the data has come to this cluster, the latest first.
     GiveUp:
       description: The members to give up.
       type: object

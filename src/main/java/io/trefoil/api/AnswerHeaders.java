@@ -3,6 +3,7 @@ package io.trefoil.api;
 import io.netty.util.AsciiString;
 import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
+import io.trefoil.api.cluster.ClusterResource;
 import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.RequestOptions;
@@ -18,6 +19,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
+import java.time.Instant;
 
 /// The headers that every answer has, and those that end its connection.
 final class AnswerHeaders {
@@ -30,6 +32,9 @@ final class AnswerHeaders {
 
   /// The id of the cluster whose clients should move to this node's cluster.
   private static final AsciiString REPLACES = AsciiString.cached("Trefoil-Replaces");
+
+  private static final AsciiString DESCENT = AsciiString.cached("Trefoil-Descent");
+  private static final AsciiString TIME = AsciiString.cached("Trefoil-Time");
 
   /// Browsers and proxies may keep an answer, but must ask before they use it.
   private static final AsciiString REVALIDATE = AsciiString.cached("no-cache");
@@ -72,7 +77,11 @@ final class AnswerHeaders {
     if (isRoot) {
       response.putHeader(IDEMPOTENCY_TIME, idempotencyTime.toMillis() + "ms");
     }
-    if (isRoot || response.getStatusCode() == ProblemKind.WRONG_CLUSTER.status()) {
+    boolean isView = target.path().equals(ClusterResource.ROOT) && response.getStatusCode() == 200;
+    if (isView) {
+      response.putHeader(TIME, Instant.ofEpochMilli(node.clusterMillis()).toString());
+    }
+    if (isRoot || isView || response.getStatusCode() == ProblemKind.WRONG_CLUSTER.status()) {
       addCluster(response);
     }
     response.putHeader(COORDINATOR, node.name());
@@ -100,6 +109,9 @@ final class AnswerHeaders {
       node.restoreState()
           .flatMap(RestoreState::replacesText)
           .ifPresent(id -> response.putHeader(REPLACES, id));
+      node.restoreState()
+          .filter(state -> !state.descent().isEmpty())
+          .ifPresent(state -> response.putHeader(DESCENT, String.join(", ", state.descent())));
     }
   }
 

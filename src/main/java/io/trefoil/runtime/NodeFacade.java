@@ -202,6 +202,11 @@ public class NodeFacade {
     return status.restoreState();
   }
 
+  /// The cluster's time, in milliseconds since 1970.
+  public long clusterMillis() {
+    return status.clusterMillis();
+  }
+
   /// Whether every key would keep its quorum if one more node failed, as far as this node knows.
   public boolean survivesFailure() {
     return status.survivesFailure();
@@ -403,8 +408,8 @@ public class NodeFacade {
   /// Lets the cluster serve clients; see [Command.Open].
   ///
   /// @param millis how long to wait for the map to change; 25,000 at most
-  public Uni<CommandResult> open(long replaces, long millis) {
-    return command(number -> new Command.Open(number, replaces), millis);
+  public Uni<CommandResult> open(long replaces, List<String> descent, long millis) {
+    return command(number -> new Command.Open(number, replaces, descent), millis);
   }
 
   /// Asks once whether the cluster could do without a member now. Nothing is reserved.

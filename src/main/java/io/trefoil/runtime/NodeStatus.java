@@ -27,6 +27,7 @@ public class NodeStatus {
   private volatile String name = "";
   private volatile String host = "";
   private volatile String clusterId = "";
+  private volatile long clockSkewMillis;
   private volatile Optional<RestoreState> restoreState = Optional.empty();
   private volatile long epoch;
   private volatile boolean bound;
@@ -176,6 +177,15 @@ public class NodeStatus {
   public void setCluster(String id, RestoreState state) {
     restoreState = Optional.of(state);
     clusterId = id;
+  }
+
+  long clusterMillis() {
+    return System.currentTimeMillis() - clockSkewMillis;
+  }
+
+  /// Sets by how much this machine's clock is ahead of the cluster's time.
+  public void setClockSkew(long millis) {
+    clockSkewMillis = millis;
   }
 
   boolean survivesFailure() {

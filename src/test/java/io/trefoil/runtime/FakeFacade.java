@@ -375,8 +375,9 @@ public class FakeFacade extends NodeFacade {
   }
 
   @Override
-  public Uni<CommandResult> open(long replaces, long millis) {
-    return command("open " + Long.toHexString(replaces));
+  public Uni<CommandResult> open(long replaces, List<String> descent, long millis) {
+    return command(
+        ("open " + Long.toHexString(replaces) + " " + String.join(" ", descent)).strip());
   }
 
   @Override

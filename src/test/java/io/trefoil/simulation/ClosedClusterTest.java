@@ -3,8 +3,10 @@ package io.trefoil.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
@@ -123,6 +125,29 @@ class ClosedClusterTest {
     cluster.world.apply(new Fault.Install(2, Release.THIS));
 
     awaitAll(RestoreState.CLOSED);
+  }
+
+  @Test
+  void aDescentNeedsItsVersionAndThenOutlastsRestarts() {
+    List<String> descent = List.of("20270104T091702.140Z-0000000000001057", "00000000000000aa");
+    cluster.world.setAwaitsRestore(cluster.world.host(0), true);
+    cluster.world.setRelease(cluster.world.host(2), Release.EARLIER);
+    start();
+    awaitAll(RestoreState.CLOSED);
+    cluster.world.tell(
+        cluster.world.host(0), new Notice.Commanded(new Command.Open(1, LOST_ID, descent)));
+    cluster.await(SOON, "the command is answered", () -> !refusals.isEmpty());
+    assertTrue(refusals.getFirst().orElseThrow().contains("needs cluster version 14"));
+
+    cluster.world.apply(new Fault.Install(2, Release.THIS));
+    cluster.await(SOON, "the version rises", () -> cluster.node(0).maps().version() >= 14);
+    cluster.world.tell(
+        cluster.world.host(0), new Notice.Commanded(new Command.Open(2, LOST_ID, descent)));
+
+    var opened = new RestoreState(RestoreState.Phase.OPENED, LOST_ID, descent);
+    awaitAll(opened);
+    restartAll(false);
+    awaitAll(opened);
   }
 
   @Test

@@ -163,7 +163,8 @@ class LateRestoreTest {
         "the cluster is open",
         () -> {
           cluster.world.tell(
-              cluster.world.host(0), new Notice.Commanded(new Command.Open(++commands, 0)));
+              cluster.world.host(0),
+              new Notice.Commanded(new Command.Open(++commands, 0, List.of())));
           cluster.run(Duration.ofMillis(200));
           return IntStream.of(0, 1)
               .noneMatch(n -> cluster.node(n).map().orElseThrow().restoreState().isClosed());

@@ -602,7 +602,7 @@ public final class RandomMessages {
               values.count(1), values.text(99), values.bits(), values.bits() < 0);
       case MapMessage.MayStop _ -> new MapMessage.Replicate(values.count(1), 5, values.bits());
       case MapMessage.Replicate _ ->
-          new MapMessage.Open(values.count(1), values.bits(), values.bits());
+          new MapMessage.Open(values.count(1), values.bits(), values.bits(), values.descent());
       case MapMessage.Open _ ->
           new MapMessage.Force(values.count(1), values.nodes(), values.bits());
       case MapMessage.Force _ ->

@@ -353,7 +353,13 @@ public final class RandomValues {
         sets,
         oneOf(0L, epoch),
         clusterVersion(),
-        oneOf(RestoreState.NONE, RestoreState.CLOSED, RestoreState.CLOSED.opened(bits())));
+        oneOf(
+            RestoreState.NONE, RestoreState.CLOSED, RestoreState.CLOSED.opened(bits(), descent())));
+  }
+
+  List<String> descent() {
+    String id = "%016x".formatted(bits());
+    return oneOf(List.of(), List.of("20270104T091702.140Z-" + id, id));
   }
 
   /// A cluster version that this build supports.

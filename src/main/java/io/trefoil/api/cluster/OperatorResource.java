@@ -5,6 +5,7 @@ import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.core.model.NodeId;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.settings.Replication;
@@ -40,6 +41,7 @@ public class OperatorResource {
   private static final String GIVE_UP = "giveUp";
   private static final String REPLICATION = "replication";
   private static final String REPLACES = "replaces";
+  private static final String DESCENT = "descent";
 
   private final NodeFacade node;
   private final KeyService service;
@@ -114,18 +116,28 @@ public class OperatorResource {
   @POST
   @Path("open")
   public Uni<Response> open(@Context RoutingContext http) {
-    return JsonBody.read(http, service, List.of(REPLACES))
-        .map(body -> body.optionalText(REPLACES))
+    return JsonBody.read(http, service, List.of(REPLACES, DESCENT))
         .chain(
-            id ->
-                carryOut(
-                    "open",
-                    "open the cluster" + id.map(" in place of cluster "::concat).orElse(""),
-                    node.open(
-                        id.map(OperatorResource::clusterId).orElse(0L),
-                        MemberCommand.DEFAULT_MILLIS),
-                    ProblemKind.OPEN_REFUSED,
-                    http));
+            body -> {
+              Optional<String> id = body.optionalText(REPLACES);
+              long replaces = id.map(OperatorResource::clusterId).orElse(0L);
+              return carryOut(
+                  "open",
+                  "open the cluster" + id.map(" in place of cluster "::concat).orElse(""),
+                  node.open(replaces, descent(body), MemberCommand.DEFAULT_MILLIS),
+                  ProblemKind.OPEN_REFUSED,
+                  http);
+            });
+  }
+
+  private static List<String> descent(JsonBody body) {
+    List<String> descent = body.fields().containsKey(DESCENT) ? body.texts(DESCENT) : List.of();
+    if (!RestoreState.isDescent(descent)) {
+      throw ProblemException.badRequest(
+          "The field '%s' must have at most %d names of backups or ids of clusters."
+              .formatted(DESCENT, RestoreState.MAX_DESCENT));
+    }
+    return descent;
   }
 
   private static long clusterId(String text) {

@@ -48,7 +48,8 @@ public sealed interface Command {
   /// says so. In an open cluster it only sets which cluster this one replaces.
   ///
   /// @param replaces the id of the cluster whose clients should move here; 0 to leave that as it is
-  record Open(long number, long replaces) implements OfSteward {}
+  /// @param descent the backups through which its data has come; empty to leave that as it is
+  record Open(long number, long replaces, List<String> descent) implements OfSteward {}
 
   /// Asks whether a member may be stopped for a while without making keys unavailable. After a yes,
   /// the steward counts the member as stopped for some time. So two operators cannot both get

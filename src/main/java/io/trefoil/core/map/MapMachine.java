@@ -401,6 +401,9 @@ public final class MapMachine implements Machine<MapMessage, MapAlarm, MapWrite>
       case Notice.SeedsResolved(var seeds) when adopted.isEmpty() -> genesis.resolved(seeds, turn);
       case Notice.Commanded(Command.Open command) when version() < RestoreState.VERSION ->
           refuseInThisVersion(command, RestoreState.VERSION, turn);
+      case Notice.Commanded(Command.Open command)
+          when !command.descent().isEmpty() && version() < RestoreState.LATER_VERSION ->
+          refuseInThisVersion(command, RestoreState.LATER_VERSION, turn);
       case Notice.Commanded(Command.ForceCouncil(long number, _)) when map.isEmpty() ->
           turn.announce(
               new Event.CommandAnswered(number, Optional.of("there is no map to go on from")));

@@ -116,6 +116,7 @@ final class NodeTicker {
     }
     ticks++;
     status.heartbeat();
+    status.setClockSkew(node.clock().skewMillis());
     if (status.isWarm() && !node.slowStart().isWarm()) {
       host.deliver(new Notice.WarmedUp());
     }

@@ -96,7 +96,7 @@ public record Forger(String cluster, Peer member, String name, long run) {
             new MapMessage.ChangeStatus(LATER + 1, name, MemberStatus.LOST, 0),
             new MapMessage.MayStop(LATER + 2, name, 1, false),
             new MapMessage.Replicate(LATER + 3, ClusterMap.HIGH_REPLICATION, 1),
-            new MapMessage.Open(LATER + 4, 1, 1))
+            new MapMessage.Open(LATER + 4, 1, 1, List.of()))
         .map(Message.OfMap::new)
         .map(this::envelope)
         .toList();

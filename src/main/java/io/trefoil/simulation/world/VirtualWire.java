@@ -73,6 +73,8 @@ public final class VirtualWire {
     fields.put("MapMessage.open", new NewerField(13, false));
     fields.put("Change.is_restore", new NewerField(14, false));
     fields.put("Kind.KIND_ALREADY_OPEN", new NewerField(14, false));
+    fields.put("Open.descent", new NewerField(14, false));
+    fields.put("RestoreState.descent", new NewerField(14, false));
     fields.put("Open.nonce", new NewerField(13, false));
     fields.put("Open.number", new NewerField(13, false));
     fields.put("Open.replaces", new NewerField(13, false));

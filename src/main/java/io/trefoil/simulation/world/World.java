@@ -323,7 +323,7 @@ public final class World {
       case Fault.ChangeStatus(int host, MemberStatus status) ->
           submit(hosts.get(host).name(), status);
       case Fault.Replicate(int replicas) -> submit(new Command.SetReplication(++asked, replicas));
-      case Fault.Open(long replaces) -> submit(new Command.Open(++asked, replaces));
+      case Fault.Open(long replaces) -> submit(new Command.Open(++asked, replaces, List.of()));
       case Fault.Stop(int host, boolean forGood) -> stop(hosts.get(host), forGood);
       case Fault.Forge(int host) -> forge(hosts.get(host));
     }

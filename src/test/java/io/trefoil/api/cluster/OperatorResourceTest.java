@@ -130,6 +130,18 @@ class OperatorResourceTest extends ApiTest {
     assertEquals(List.of("open " + replaces), node.commands());
   }
 
+  @Test
+  void aDescentHasOnlyNamesOfBackupsAndIds() {
+    String name = "20270104T091702.140Z-5f1c9e0a77b3d214";
+    String body = "{\"descent\":[\"%s\",\"f0000000000000ab\"]}";
+    var answer = request().body(body.formatted("a, b")).post("/v1/cluster/open");
+    assertProblem(answer.then(), 400, "bad-request", "none");
+
+    request().body(body.formatted(name)).post("/v1/cluster/open").then().statusCode(204);
+
+    assertEquals(List.of("open 0 " + name + " f0000000000000ab"), node.commands());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"ab", "0000000000000000", "the old cluster!"})
   void theReplacedClusterIsNamedByItsId(String id) {

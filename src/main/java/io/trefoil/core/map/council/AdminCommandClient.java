@@ -74,7 +74,8 @@ public final class AdminCommandClient {
           new ChangeStatus(number, name, MemberStatus.LOST, nonce);
       case Command.SetReplication(long number, int replicas) ->
           new Replicate(number, replicas, nonce);
-      case Command.Open(long number, long replaces) -> new MapMessage.Open(number, replaces, nonce);
+      case Command.Open(long number, long replaces, var descent) ->
+          new MapMessage.Open(number, replaces, nonce, descent);
       case Command.ForceCouncil(long number, var givenUp) ->
           new MapMessage.Force(number, givenUp, nonce);
       case Command.PrepareStop(long number, var name, boolean isDryRun) ->

@@ -66,7 +66,7 @@ public final class PendingAdminCommands {
   /// The next map, which has another restore state; empty if no command asks for one.
   public Optional<ClusterMap> opened(ClusterMap map) {
     return opening
-        .map(command -> map.restoreState().opened(command.replaces()))
+        .map(command -> map.restoreState().opened(command.replaces(), command.descent()))
         .filter(state -> !state.equals(map.restoreState()))
         .map(state -> map.next(map.members(), map.council(), fenced(map)).withRestoreState(state));
   }
@@ -158,14 +158,16 @@ public final class PendingAdminCommands {
       return Optional.of(new Answered(command.number(), refusal));
     }
     remember(given, new Heard(OPENING, Long.toString(command.replaces()), List.of(), nanos, false));
-    boolean isFulfilled = map.restoreState().opened(command.replaces()).equals(map.restoreState());
+    boolean isFulfilled =
+        map.restoreState().opened(command.replaces(), command.descent()).equals(map.restoreState());
     opening = Optional.of(command).filter(_ -> !isFulfilled);
     return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
   }
 
   /// The sender has checked the version, but its map may be ahead of the steward's.
   private static Optional<String> refusal(Open command, ClusterMap map) {
-    if (map.version() < RestoreState.VERSION) {
+    if (map.version()
+        < (command.descent().isEmpty() ? RestoreState.VERSION : RestoreState.LATER_VERSION)) {
       return Optional.of("the steward does not know yet that the cluster's version has risen");
     }
     return Optional.of("a cluster cannot replace itself")

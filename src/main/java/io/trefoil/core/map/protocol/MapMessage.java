@@ -214,7 +214,8 @@ public sealed interface MapMessage {
   /// @param number counts the sender's commands
   /// @param replaces as in [RestoreState#opened]
   /// @param nonce as in [ChangeStatus]
-  record Open(long number, long replaces, long nonce) implements MapMessage {}
+  /// @param descent as in [RestoreState#opened]
+  record Open(long number, long replaces, long nonce, List<String> descent) implements MapMessage {}
 
   /// For an operator: replace the council. A member sends this to itself, any other node to the
   /// steward.

@@ -99,13 +99,20 @@ public final class ClusterMapCodec {
             MapProto.RestoreState.newBuilder()
                 .setPhase(state.phase().ordinal())
                 .setReplaces(state.replaces())
+                .addAllDescent(state.descent())
                 .build());
   }
 
   static RestoreState decode(MapProto.RestoreState wire) throws UndecodableException {
     RestoreState.Phase[] phases = RestoreState.Phase.values();
     unless(wire.getPhase() >= 0 && wire.getPhase() < phases.length, "restore-state");
-    return new RestoreState(phases[wire.getPhase()], wire.getReplaces());
+    return new RestoreState(
+        phases[wire.getPhase()], wire.getReplaces(), descent(wire.getDescentList()));
+  }
+
+  static List<String> descent(List<String> wire) throws UndecodableException {
+    unless(RestoreState.isDescent(wire), "restore-state");
+    return List.copyOf(wire);
   }
 
   /// Encodes a cluster version. 12 is left out, because nodes of that version have no such field.

@@ -40,12 +40,17 @@ final class SurveyCodec {
     return MapProto.Open.newBuilder()
         .setNumber(command.number())
         .setReplaces(command.replaces())
+        .addAllDescent(command.descent())
         .setNonce(command.nonce())
         .build();
   }
 
-  static Open decode(MapProto.Open wire) {
-    return new Open(wire.getNumber(), wire.getReplaces(), wire.getNonce());
+  static Open decode(MapProto.Open wire) throws UndecodableException {
+    return new Open(
+        wire.getNumber(),
+        wire.getReplaces(),
+        wire.getNonce(),
+        ClusterMapCodec.descent(wire.getDescentList()));
   }
 
   static MapProto.Force encode(Force command) {
