@@ -71,6 +71,41 @@ class ClusterMoveIT {
     }
   }
 
+  /// The clusters in between have another address, so that the client cannot meet them.
+  @Test
+  void aClientFollowsOverRecoveriesThatItHasMissed() throws Exception {
+    try (var node = new SingleNode(folder, this::start);
+        Trefoil store =
+            Trefoil.builder().endpoints(node.endpoint()).timeout(WaitLimit.MAX_WAIT).build()) {
+      node.awaitReady();
+      store.put("key", "saved");
+      String saved = folder.resolve("of first").toString();
+      assertEquals(0, captured.run("backup", saved, "-e", node.endpoint()), captured.err());
+      node.process().destroyForcibly().waitFor();
+      Files.move(folder.resolve("data"), folder.resolve("lost"));
+      settings.add("-Dtrefoil.cluster.await-restore=true");
+
+      for (String name : List.of("second", "third")) {
+        try (var between =
+            new SingleNode(Files.createDirectory(folder.resolve(name)), this::start)) {
+          recover(saved, between);
+          saved = folder.resolve("of " + name).toString();
+          assertEquals(0, captured.run("backup", saved, "-e", between.endpoint()), captured.err());
+        }
+      }
+      node.startAgain();
+      recover(saved, node);
+
+      assertEquals("saved", store.get("key").orElseThrow().text());
+    }
+  }
+
+  private void recover(String saved, SingleNode node) {
+    String at = node.endpoint();
+    assertEquals(0, captured.run("await-stable", "--wait=600", "-e", at), captured.err());
+    assertEquals(0, captured.run("restore", saved, "--open", "-e", at), captured.err());
+  }
+
   private Process start(List<String> arguments) throws IOException {
     List<String> all = new ArrayList<>(arguments);
     all.addAll(settings);

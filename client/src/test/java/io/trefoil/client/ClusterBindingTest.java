@@ -28,13 +28,17 @@ class ClusterBindingTest extends StandIns {
     private volatile List<String> cluster;
 
     Address(String id, String replaces) {
-      cluster = List.of(id, replaces);
+      cluster = List.of(id, replaces, "");
       server.probeReply = this;
     }
 
     /** Open watches stay with the earlier cluster, as they do when a DNS name moves. */
     void passTo(String id, String replaces) {
-      cluster = List.of(id, replaces);
+      passTo(id, replaces, "");
+    }
+
+    void passTo(String id, String replaces, String descent) {
+      cluster = List.of(id, replaces, descent);
     }
 
     @Override
@@ -46,6 +50,7 @@ class ClusterBindingTest extends StandIns {
       Reply reply = isWrong ? Reply.problem(421, "wrong-cluster", "none") : serve(exchange, id);
       if (isWrong || exchange.getRequestMethod().equals("OPTIONS")) {
         reply = reply.with("Trefoil-Cluster", id).with("Trefoil-Replaces", now.get(1));
+        reply = reply.with("Trefoil-Descent", now.get(2));
       }
       reply.with("Trefoil-Epoch", "1").to(exchange);
     }
@@ -219,6 +224,38 @@ class ClusterBindingTest extends StandIns {
     first.passTo("B", "C");
     assertTrue(read(fromA).contains("belongs to cluster C"));
     assertTrue(read(fromB).contains("belongs to cluster C"));
+  }
+
+  @Test
+  void anIdleClientFollowsOverSeveralRecoveries() {
+    Trefoil store = withoutRetries(first);
+    read(store);
+
+    first.passTo("D", "C", "20270103T000000.000Z-C, B, 20270101T000000.000Z-A");
+
+    StandIn.await(() -> read(store).equals("D"));
+  }
+
+  @Test
+  void aClientFollowsToAClusterThatSharesOnlyADistantAncestor() {
+    first.passTo("C", "B", "B, A");
+    Trefoil store = withoutRetries(first);
+    read(store);
+
+    first.passTo("E", "D", "D, A");
+
+    StandIn.await(() -> read(store).equals("E"));
+  }
+
+  @Test
+  void anAncestorThatRunsAgainAttractsNoClient() {
+    first.passTo("C", "B", "B, A");
+    Trefoil store = client(first).withTimeout(Duration.ofSeconds(3));
+    read(store);
+
+    first.passTo("B", "A", "A");
+
+    assertTrue(read(store).contains("belongs to cluster C"));
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.trefoil.client.http;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -59,22 +61,26 @@ public final class ClusterBinding {
     return current;
   }
 
-  /** Keeps the first id. Of that cluster, it also records which one it replaces, if any. */
-  synchronized void learn(String id, String replaces) {
+  /** Keeps the first id. Of that cluster, it also records from which ones it descends. */
+  synchronized void learn(String id, List<String> ancestors) {
     if (current.id.isEmpty() && !id.isEmpty()) {
       current = new Cluster(id, 0);
     }
-    if (current.id.equals(id) && !replaces.isEmpty()) {
-      predecessors.add(replaces);
+    if (current.id.equals(id)) {
+      predecessors.addAll(ancestors);
     }
   }
 
-  /** Whether another cluster replaces the current one or a predecessor, and was never left. */
-  synchronized boolean isCandidate(String id, String replaces) {
+  /**
+   * Whether another cluster was never left, and descends from the current one, or from a
+   * predecessor without being one itself.
+   */
+  synchronized boolean isCandidate(String id, List<String> ancestors) {
     return mayMove
         && !id.equals(current.id)
         && !left.contains(id)
-        && (replaces.equals(current.id) || predecessors.contains(replaces));
+        && (ancestors.contains(current.id)
+            || (!predecessors.contains(id) && !Collections.disjoint(predecessors, ancestors)));
   }
 
   /** Moves to a candidate. Returns false if another thread has moved the client meanwhile. */

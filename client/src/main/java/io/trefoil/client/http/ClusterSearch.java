@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds a client's cluster before the first request, and later the cluster that replaces it. It
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  */
 final class ClusterSearch {
   private static final String REPLACES = "Trefoil-Replaces";
+  private static final String DESCENT = "Trefoil-Descent";
 
   /** How long a new client waits for the other addresses after the first one has answered. */
   private static final long GRACE_MILLIS = 200;
@@ -98,14 +100,15 @@ final class ClusterSearch {
               "the addresses belong to different clusters: " + each + advice,
               named.get(0).endpoint));
     }
-    named.forEach(node -> binding.learn(idOf(replies, node), header(replies, node, REPLACES)));
+    named.forEach(node -> binding.learn(idOf(replies, node), ancestors(replies.get(node))));
     for (Node node : answered) {
       if (binding.id().isEmpty() && !header(replies, node, Nodes.EPOCH).isEmpty()) {
         // Nodes of commit 84df5d27 name their cluster only in the routes.
         ask(node, Routes.REQUEST)
             .filter(HttpReply::isSuccess)
             .ifPresent(
-                reply -> binding.learn(Json.parse(reply.body()).path("cluster").asText(), ""));
+                reply ->
+                    binding.learn(Json.parse(reply.body()).path("cluster").asText(), List.of()));
       }
     }
     // A node that is not ready may have no cluster yet, so the next request searches again.
@@ -121,12 +124,22 @@ final class ClusterSearch {
     return Optional.ofNullable(replies.get(node)).map(reply -> reply.header(name)).orElse("");
   }
 
+  /**
+   * The ids of the clusters from which a node's cluster descends. A backup's name ends with one.
+   */
+  private static List<String> ancestors(HttpReply reply) {
+    return Stream.of((reply.header(REPLACES) + "," + reply.header(DESCENT)).split(","))
+        .map(entry -> entry.substring(entry.lastIndexOf('-') + 1).strip())
+        .filter(id -> !id.isEmpty())
+        .toList();
+  }
+
   /** Learns from an answer, and moves the client if a given address has a successor. */
   void observe(Node node, HttpReply reply) {
     String id = reply.header(ClusterBinding.HEADER);
     Cluster own = binding.current();
     if (!id.isEmpty() && (isOver || id.equals(own.id()))) {
-      binding.learn(id, reply.header(REPLACES));
+      binding.learn(id, ancestors(reply));
     }
     if (reply.status() != 421 && reply.head().containsHeader(Answer.COORDINATOR)) {
       heardAt = System.nanoTime();
@@ -134,14 +147,14 @@ final class ClusterSearch {
     if (id.isEmpty() || own.id().isEmpty() || node.isLearned()) {
       return;
     }
-    String replaces = reply.header(REPLACES);
-    if (!binding.isCandidate(id, replaces)) {
+    List<String> ancestors = ancestors(reply);
+    if (!binding.isCandidate(id, ancestors)) {
       return;
     }
-    if (replaces.equals(own.id())) {
-      move(own, id, replaces);
+    if (ancestors.contains(own.id())) {
+      move(own, id, ancestors);
     } else if (!isCheckingLoss.getAndSet(true)) {
-      threads.execute(() -> moveIfLost(own, id, replaces));
+      threads.execute(() -> moveIfLost(own, id, ancestors));
     }
   }
 
@@ -154,7 +167,7 @@ final class ClusterSearch {
    * Two clusters can replace the same one, when a backup is restored twice. Neither is known to be
    * the newer one, so the client leaves its own only if no node of it answers.
    */
-  private void moveIfLost(Cluster own, String id, String replaces) {
+  private void moveIfLost(Cluster own, String id, List<String> ancestors) {
     long begun = System.nanoTime();
     try {
       do {
@@ -162,7 +175,7 @@ final class ClusterSearch {
         Thread.sleep(GRACE_MILLIS);
       } while (heardAt - begun < 0 && System.nanoTime() - begun < SILENCE_NANOS);
       if (heardAt - begun < 0) {
-        move(own, id, replaces);
+        move(own, id, ancestors);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -171,9 +184,9 @@ final class ClusterSearch {
     }
   }
 
-  private void move(Cluster own, String id, String replaces) {
+  private void move(Cluster own, String id, List<String> ancestors) {
     if (binding.move(own, id)) {
-      binding.learn(id, replaces);
+      binding.learn(id, ancestors);
       nodes.forgetCluster();
       System.getLogger(ClusterSearch.class.getName())
           .log(System.Logger.Level.WARNING, "moved from cluster " + own.id() + " to " + id);

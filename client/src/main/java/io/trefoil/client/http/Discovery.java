@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,7 +102,7 @@ final class Discovery {
 
   private void adopt(Routes next) {
     // If a proxy answers the probes itself, only the routes name the cluster.
-    nodes.binding.learn(next.cluster(), "");
+    nodes.binding.learn(next.cluster(), List.of());
     if (next.areKnown()) {
       directScheme = next.cluster().equals(routes.cluster()) ? directScheme : "";
       routes = next;
