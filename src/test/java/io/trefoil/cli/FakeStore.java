@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +43,8 @@ public final class FakeStore implements AutoCloseable {
   private volatile boolean isOverloaded;
   private volatile String clusterId;
   private volatile String joined;
+  private volatile Instant time;
+  private final Map<String, String> timesLeft = new ConcurrentHashMap<>();
 
   /// An answer given by a test.
   ///
@@ -120,6 +123,16 @@ public final class FakeStore implements AutoCloseable {
     joined = id;
   }
 
+  /// From now on, answers give this as the cluster's time.
+  public void setTime(Instant now) {
+    time = now;
+  }
+
+  /// The `timeLeft` with which each key was last written in a batch.
+  public Map<String, String> timesLeft() {
+    return Map.copyOf(timesLeft);
+  }
+
   /// The number of operations in each batch that was carried out, in order.
   public List<Integer> batchSizes() {
     return List.copyOf(batchSizes);
@@ -148,6 +161,9 @@ public final class FakeStore implements AutoCloseable {
       }
       exchange.getResponseHeaders().set("Trefoil-Coordinator", "node-1");
       exchange.getResponseHeaders().set("Trefoil-Epoch", "1");
+      if (time != null) {
+        exchange.getResponseHeaders().set("Trefoil-Time", time.toString());
+      }
       if (clusterId != null && exchange.getRequestURI().getPath().equals("/v1/cluster")) {
         answer(exchange, 200, ("{\"id\":\"" + clusterId + "\"}").getBytes(StandardCharsets.UTF_8));
         return;
@@ -242,6 +258,7 @@ public final class FakeStore implements AutoCloseable {
         outcomes.add(mapper.readTree(exists));
       } else if (isWrite) {
         values.put(at, value);
+        timesLeft.put(operation.path("key").asText(), operation.path("timeLeft").asText());
         outcomes.addObject().put("status", 204).put("version", "v1");
       } else if (values.containsKey(at)) {
         String found = new String(values.get(at), StandardCharsets.UTF_8);

@@ -5,6 +5,7 @@ import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.backup.file.BackupWriter;
 import io.trefoil.cli.backup.file.Backups;
+import io.trefoil.cli.backup.file.History;
 import io.trefoil.cli.backup.file.RetentionPolicy;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
@@ -105,11 +106,12 @@ public final class BackupCommand extends ResultCommand {
           ExitCode.REFUSED, "the cluster waits for its restore, so it cannot be backed up");
     }
     cluster.announce("backup", prefix);
+    History history = new Backups(target).historyOfNext(state.descent());
     for (int attempt = 0; attempt < MAX_SNAPSHOTS; attempt++) {
       ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(prefix);
       int partitions = state.origin().partitions();
       try (Progress progress = Progress.of(console, "Saving", partitions).logged();
-          var writer = new BackupWriter(target, state.origin(), snapshot.time())) {
+          var writer = new BackupWriter(target, state.origin(), snapshot.time(), history)) {
         new SnapshotScan(cluster, snapshot, clients, progress).run(partitions, writer::add);
         return writer.finish(prefix, state.epoch(), cluster.state().epoch());
       } catch (ClusterRecords.SnapshotGoneException _) {

@@ -22,7 +22,7 @@ final class BackupList {
     for (Backups.Folder folder : folders) {
       ObjectNode row = rows.addObject().put("backup", folder.name());
       switch (folder) {
-        case Backups.Finished(_, var origin, var prefix, var begun, long records, long bytes) ->
+        case Backups.Finished(_, var origin, var prefix, var begun, long records, long bytes, _) ->
             row.put("state", "finished")
                 .put("cluster", origin.cluster())
                 .put("clusterId", origin.clusterId())
@@ -33,7 +33,7 @@ final class BackupList {
                 .put("bytes", bytes)
                 .put("size", Table.size(bytes));
         case Backups.Unfinished _ -> row.put("state", "unfinished");
-        case Backups.Unreadable(_, var reason) ->
+        case Backups.Unreadable(_, var reason, _) ->
             row.put("state", "unreadable").put("reason", reason);
       }
     }

@@ -8,6 +8,7 @@ import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordSource;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +20,15 @@ final class BackupSource implements RecordSource {
 
   private final Backup backup;
   private final Iterator<FileSummary> files;
+  private final InstantSource clock;
   private final LongConsumer consumed;
   private Optional<RecordsReader> reader = Optional.empty();
   private long number;
 
+  /// @param clock tells the cluster's time
   /// @param consumed takes the bytes of key and value of each record that is read
-  BackupSource(Backup backup, LongConsumer consumed) {
+  BackupSource(Backup backup, InstantSource clock, LongConsumer consumed) {
+    this.clock = clock;
     this.backup = backup;
     this.files = backup.manifest().files().iterator();
     this.consumed = consumed;
@@ -42,11 +46,12 @@ final class BackupSource implements RecordSource {
     return next.map(saved -> entry(++number, saved));
   }
 
-  private static RecordLine entry(long number, SavedRecord saved) {
+  /// An entry expires by this machine's clock, after the time that is left by the cluster's.
+  private RecordLine entry(long number, SavedRecord saved) {
     Optional<Instant> expires =
         saved.expiresAtMillis() == 0
             ? Optional.empty()
-            : Optional.of(Instant.ofEpochMilli(saved.expiresAtMillis()));
+            : Optional.of(Instant.now().plusMillis(saved.expiresAtMillis() - clock.millis()));
     return new RecordLine.Entry(
         number, saved.key(), saved.value(), Optional.of(saved.contentType()), expires, List.of());
   }

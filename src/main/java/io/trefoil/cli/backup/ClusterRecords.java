@@ -24,9 +24,11 @@ import io.trefoil.core.operation.SnapshotRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads the identity and the snapshots of a running cluster. The client retries a failed request
 /// until its retry timeout; then a method throws a [CommandFailedException]. Safe for many threads.
@@ -57,7 +59,16 @@ public final class ClusterRecords {
   /// The cluster's identity, its epoch, and whether it waits for its restore.
   ///
   /// @param epoch the epoch of the cluster map
-  record ClusterState(SourceCluster origin, long epoch, RestoreState.Phase phase) {}
+  /// @param version the cluster's version
+  /// @param descent as in [RestoreState]
+  /// @param clock goes on telling the cluster's time
+  record ClusterState(
+      SourceCluster origin,
+      long epoch,
+      RestoreState.Phase phase,
+      int version,
+      List<String> descent,
+      InstantSource clock) {}
 
   /// The records of the cluster that a client is connected to.
   public ClusterRecords(Trefoil client) {
@@ -66,7 +77,8 @@ public final class ClusterRecords {
 
   /// The state of the cluster now.
   ClusterState state() {
-    JsonNode view = done(client.send(HttpCall.get(CLUSTER).expecting())).json();
+    Answer.Done answer = done(client.send(HttpCall.get(CLUSTER).expecting()));
+    JsonNode view = answer.json();
     if (!view.hasNonNull("id")) {
       throw new CommandFailedException(
           ExitCode.NOT_DONE, "the cluster is not founded yet: it has no cluster map");
@@ -83,15 +95,33 @@ public final class ClusterRecords {
           case "opened" -> RestoreState.Phase.OPENED;
           default -> RestoreState.Phase.NEVER_CLOSED;
         };
-    return new ClusterState(origin, view.path("epoch").asLong(), phase);
+    return new ClusterState(
+        origin,
+        view.path("epoch").asLong(),
+        phase,
+        view.path("version").asInt(),
+        Stream.of(answer.header("Trefoil-Descent").split(","))
+            .map(String::strip)
+            .filter(entry -> !entry.isEmpty())
+            .toList(),
+        clockFrom(answer.header("Trefoil-Time")));
+  }
+
+  /// This machine's clock is used only if the node does not tell the time.
+  private static InstantSource clockFrom(String time) {
+    Instant told = time.isEmpty() ? Instant.now() : Instant.parse(time);
+    long nanos = System.nanoTime();
+    return () -> told.plusNanos(System.nanoTime() - nanos);
   }
 
   /// Opens the cluster for clients.
   ///
   /// @param replaces the id of the cluster whose clients should move to it
-  void open(Optional<String> replaces) {
+  /// @param descent as in [RestoreState]
+  void open(Optional<String> replaces, List<String> descent) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     replaces.ifPresent(id -> body.put("replaces", id));
+    descent.forEach(entry -> body.withArrayProperty("descent").add(entry));
     done(
         client.send(
             HttpCall.post(OpenCommand.PATH, body.toString()).repeated(HttpCall.Repeat.ALWAYS)));

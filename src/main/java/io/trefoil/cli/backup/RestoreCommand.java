@@ -17,10 +17,12 @@ import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.load.LoadReport;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;
+import io.trefoil.cli.load.RecordPipeline;
 import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Spec;
     header = "Write a backup into a running cluster.",
     description =
         "The whole backup is checked before anything is written. Keys that are not in the backup"
-            + " stay, unless the restore is exact. Locks are never changed. After an interruption,"
+            + " stay, unless the restore is exact. Locks are skipped and named, unless --key names them. After an interruption,"
             + " run the command again: it starts over. For S3, see 'trefoil backup --help'.",
     footer = {
       "  trefoil restore s3://vault/shop --list",
@@ -83,7 +85,7 @@ public final class RestoreCommand extends ResultCommand {
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "Only this key. The option can be repeated.")
+      description = "Only this key, even if it looks like a lock. The option can be repeated.")
   private List<String> keys = new ArrayList<>();
 
   @Option(
@@ -139,6 +141,7 @@ public final class RestoreCommand extends ResultCommand {
   @Spec private CommandSpec ownSpec;
 
   private RestoreReport report;
+  private volatile boolean hasSkippedLock;
 
   /// How many records of the backup are selected.
   private long selected;
@@ -278,13 +281,17 @@ public final class RestoreCommand extends ResultCommand {
     }
     boolean isClosed = state.phase() == Phase.CLOSED;
     requireAllowed(backup.manifest().origin(), state.origin(), isClosed);
+    List<String> descent =
+        open && state.version() >= RestoreState.LATER_VERSION
+            ? backup.descentOfSuccessor()
+            : List.of();
     exact |= isClosed;
     conflictPolicy = exact ? ConflictPolicy.OVERWRITE : conflictPolicy;
     TrefoilBuilder builder = nodes.bulkBuilder(options.retryTimeout());
     try (Trefoil client =
         (isClosed ? builder.header("Trefoil-Restore", "true") : builder).build()) {
       var cluster = new ClusterRecords(client);
-      var run = new RestoreRun(console, backup, selection, client, options.clients(), isClosed);
+      var run = new RestoreRun(console, backup, selection, client, options.clients(), state);
       if (isDryRun) {
         preview(run);
         return;
@@ -294,7 +301,7 @@ public final class RestoreCommand extends ResultCommand {
       if ((verify || open) && !verify(run, isClosed)) {
         setExitCode(ExitCode.REFUSED.code());
       } else if (open) {
-        open(cluster, backup.manifest().origin(), state.origin());
+        open(cluster, backup.manifest().origin(), state.origin(), descent);
         return;
       }
       if (isClosed) {
@@ -323,7 +330,11 @@ public final class RestoreCommand extends ResultCommand {
     String different =
         conflictPolicy == ConflictPolicy.OVERWRITE ? "change" : conflictPolicy.toString();
     LoadReport found =
-        run.compare("Comparing", _ -> true, conflictPolicy, naming("create", different));
+        run.compare(
+            "Comparing",
+            _ -> true,
+            conflictPolicy,
+            naming("create", different).andThen(this::nameIfSkipped));
     long surplus = 0;
     if (exact) {
       SurplusKeys listed = run.surplus(selected);
@@ -346,7 +357,7 @@ public final class RestoreCommand extends ResultCommand {
 
   private void write(RestoreRun run) throws IOException, InterruptedException {
     long deleted = exact ? run.delete(run.surplus(selected)) : 0;
-    LoadReport done = run.write(conflictPolicy);
+    LoadReport done = run.write(conflictPolicy, this::nameIfSkipped);
     long written = done.count(RecordOutcome.DONE);
     long kept = done.count(RecordOutcome.KEPT);
     long expired = done.count(RecordOutcome.SKIPPED);
@@ -363,6 +374,20 @@ public final class RestoreCommand extends ResultCommand {
                 .put("deleted", deleted));
     if (kept > 0 && !keys.isEmpty()) {
       console.message("--existing overwrite replaces existing values");
+    }
+    if (hasSkippedLock) {
+      console.message(
+          "values under locks/ that expire were taken for locks; --key KEY restores one that is data");
+    }
+  }
+
+  private void nameIfSkipped(RecordResult result) {
+    if (result.outcome() == RecordOutcome.SKIPPED) {
+      boolean isLock = result.reason().equals(RecordPipeline.IS_LOCK);
+      report.skipped(isLock ? "lock" : "expired", result.key());
+      if (isLock) {
+        hasSkippedLock = true;
+      }
     }
   }
 
@@ -406,10 +431,11 @@ public final class RestoreCommand extends ResultCommand {
   }
 
   /// A cluster with another name replaces nothing, so that a drill attracts no clients.
-  private void open(ClusterRecords cluster, SourceCluster origin, SourceCluster target) {
+  private void open(
+      ClusterRecords cluster, SourceCluster origin, SourceCluster target, List<String> descent) {
     String id = origin.clusterId();
     boolean replaces = origin.cluster().equals(target.cluster());
-    cluster.open(Optional.of(id).filter(_ -> replaces));
+    cluster.open(Optional.of(id).filter(_ -> replaces), replaces ? descent : List.of());
     report.add(
         replaces
             ? "the cluster is open, in place of cluster %s; running Java clients will follow"

@@ -36,6 +36,17 @@ final class RestoreReport {
     }
   }
 
+  /// Names a key that was not restored. As text it is a message, because it is no result.
+  ///
+  /// @param kind one word, such as `lock`
+  void skipped(String kind, String key) {
+    if (isJson) {
+      key(kind, key);
+    } else {
+      console.message("skipped (" + kind + "): " + OneLine.of(key));
+    }
+  }
+
   /// Adds a result.
   ///
   /// @param fields puts the same into the document

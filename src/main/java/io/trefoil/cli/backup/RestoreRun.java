@@ -21,7 +21,9 @@ import io.trefoil.cli.load.RecordSteps;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
+import io.trefoil.core.model.RestoreState.Phase;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -38,19 +40,20 @@ final class RestoreRun {
   private final Backup backup;
   private final KeySelection selection;
   private final Trefoil store;
+  private final InstantSource clock;
   private final RecordSteps steps;
   private final RecordPipeline.Settings settings;
 
   /// @param console where the progress is shown
   /// @param clients the most simultaneous requests
-  /// @param isClosed whether the cluster has no other writers, so that a write may be done twice
   RestoreRun(
       Console console,
       Backup backup,
       KeySelection selection,
       Trefoil store,
       int clients,
-      boolean isClosed) {
+      ClusterRecords.ClusterState state) {
+    this.clock = state.clock();
     this.console = console;
     this.backup = backup;
     this.selection = selection;
@@ -62,14 +65,18 @@ final class RestoreRun {
             throttle,
             transport::proposerOf,
             entry -> selection.contains(entry.key().text()),
-            false);
-    this.steps = new RecordSteps(transport, throttle, isClosed);
+            false,
+            !selection.keys().isEmpty());
+    // A closed cluster has no other writers, so a write may be done twice.
+    this.steps = new RecordSteps(transport, throttle, state.phase() == Phase.CLOSED);
   }
 
   /// Writes the records. With [ConflictPolicy#REFUSE], all keys are compared first.
   ///
+  /// @param listener takes each result, on many threads
   /// @return how many records were written (`DONE`), `KEPT` and `SKIPPED`
-  LoadReport write(ConflictPolicy policy) throws IOException, InterruptedException {
+  LoadReport write(ConflictPolicy policy, Consumer<RecordResult> listener)
+      throws IOException, InterruptedException {
     if (policy == ConflictPolicy.REFUSE) {
       var _ = compare("Comparing", _ -> true, policy, RestoreRun::stopAtConflict);
     }
@@ -79,7 +86,7 @@ final class RestoreRun {
           case KEEP -> steps.creating();
           case REFUSE -> this::createThenCompare;
         };
-    return read("Restoring", settings, step, RestoreRun::stopAtConflict);
+    return read("Restoring", settings, step, listener.andThen(RestoreRun::stopAtConflict));
   }
 
   /// Reads keys from the cluster, and compares value and media type. If values are overwritten, it
@@ -126,7 +133,7 @@ final class RestoreRun {
   ///
   /// @param selected how many records of the backup are selected
   SurplusKeys surplus(long selected) {
-    return new SurplusKeys(backup, selection, selected, store, SurplusKeys.KEYS_PER_PASS);
+    return new SurplusKeys(backup, selection, selected, store, clock, SurplusKeys.KEYS_PER_PASS);
   }
 
   /// Deletes keys, and returns how many.
@@ -140,7 +147,7 @@ final class RestoreRun {
       String task, RecordPipeline.Settings pass, RecordStep step, Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
     try (Progress progress = Progress.ofBytes(console, task, backup.manifest().bytes()).logged();
-        RecordSource records = new BackupSource(backup, progress::step)) {
+        RecordSource records = new BackupSource(backup, clock, progress::step)) {
       return process(records, pass, step, progress, listener);
     }
   }

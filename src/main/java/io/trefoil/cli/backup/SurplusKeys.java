@@ -8,6 +8,7 @@ import io.trefoil.client.Trefoil;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
@@ -28,6 +29,7 @@ final class SurplusKeys implements RecordSource {
   private final Backup backup;
   private final KeySelection selection;
   private final Trefoil store;
+  private final InstantSource clock;
   private final int passes;
   private final long[] hashes;
   private int count;
@@ -35,8 +37,15 @@ final class SurplusKeys implements RecordSource {
   private Iterator<String> listed = Collections.emptyIterator();
 
   /// @param selected how many records of the backup are selected
+  /// @param clock tells the cluster's time
   SurplusKeys(
-      Backup backup, KeySelection selection, long selected, Trefoil store, int keysPerPass) {
+      Backup backup,
+      KeySelection selection,
+      long selected,
+      Trefoil store,
+      InstantSource clock,
+      int keysPerPass) {
+    this.clock = clock;
     this.backup = backup;
     this.selection = selection;
     this.store = store;
@@ -74,8 +83,7 @@ final class SurplusKeys implements RecordSource {
   /// A value that has expired is not restored, so its key should have no value afterwards.
   private void remember(SavedRecord saved) {
     long hash = hash(saved.key().text());
-    boolean hasExpired =
-        saved.expiresAtMillis() != 0 && saved.expiresAtMillis() <= System.currentTimeMillis();
+    boolean hasExpired = saved.expiresAtMillis() != 0 && saved.expiresAtMillis() <= clock.millis();
     if (isInPass(hash) && selection.contains(saved.key().text()) && !hasExpired) {
       hashes[count++] = hash;
     }

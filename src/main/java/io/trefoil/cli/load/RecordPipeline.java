@@ -27,6 +27,9 @@ import java.util.function.UnaryOperator;
 /// record does not stop the pass. To stop it, the listener throws an exception.
 public final class RecordPipeline {
 
+  /// The reason of a record that is skipped as a lock.
+  public static final String IS_LOCK = "it is a lock, which only its holder may write";
+
   private final Settings settings;
   private final RecordStep step;
   private final Consumer<RecordResult> listener;
@@ -38,15 +41,26 @@ public final class RecordPipeline {
   /// @param proposers names the proposer of a key. The records of a group have the same one
   /// @param selected selects records, on the calling thread
   /// @param isLossy whether to accept a record with fields that this store has no place for
+  /// @param takesLocks whether a record that looks like a held lock is sent like any other
   public record Settings(
       Throttle throttle,
       UnaryOperator<String> proposers,
       Predicate<RecordLine.Entry> selected,
-      boolean isLossy) {
+      boolean isLossy,
+      boolean takesLocks) {
+
+    /// Settings that skip locks.
+    public Settings(
+        Throttle throttle,
+        UnaryOperator<String> proposers,
+        Predicate<RecordLine.Entry> selected,
+        boolean isLossy) {
+      this(throttle, proposers, selected, isLossy, false);
+    }
 
     /// The same settings for only those selected records that also pass this test.
     public Settings narrowed(Predicate<RecordLine.Entry> test) {
-      return new Settings(throttle, proposers, selected.and(test), isLossy);
+      return new Settings(throttle, proposers, selected.and(test), isLossy, takesLocks);
     }
   }
 
@@ -141,9 +155,9 @@ public final class RecordPipeline {
       return Optional.of(RecordResult.unsent(entry, RecordOutcome.SKIPPED, "it has expired"));
     }
     // The holder may have released the lock since it was saved. Nobody would release a copy of it.
-    if (LockKeys.isLock(entry.key(), entry.expires().map(Instant::toEpochMilli).orElse(0L))) {
-      String reason = "it is a lock, which only its holder may write";
-      return Optional.of(RecordResult.unsent(entry, RecordOutcome.SKIPPED, reason));
+    if (!settings.takesLocks()
+        && LockKeys.isLock(entry.key(), entry.expires().map(Instant::toEpochMilli).orElse(0L))) {
+      return Optional.of(RecordResult.unsent(entry, RecordOutcome.SKIPPED, IS_LOCK));
     }
     return Optional.empty();
   }

@@ -20,8 +20,12 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
@@ -342,6 +346,32 @@ class BackupCommandTest {
   }
 
   @Test
+  void skippedKeysAreNamedAndOneThatIsNoLockComesBackByItsName() throws IOException {
+    long soon = System.currentTimeMillis() + 3_600_000;
+    ForeignBackup.write(saved, "small", Map.of("locks/door", soon, "login", 1L, "data", 0L));
+
+    for (String option : List.of("--dry-run", "--verify")) {
+      assertEquals(0, run("restore", saved.toString(), option, "--other-cluster"), captured.err());
+      assertTrue(captured.err().contains("skipped (lock): locks/door"), captured.err());
+      assertTrue(captured.err().contains("skipped (expired): login"), captured.err());
+    }
+    assertTrue(captured.err().contains("--key KEY restores"), captured.err());
+    assertEquals(0, run("restore", saved.toString(), "--json", "--other-cluster"));
+    assertEquals("[\"locks/door\"]", json().path("keys").path("lock").toString());
+    assertEquals(1, run("get", "locks/door"));
+
+    assertEquals(0, run("restore", saved.toString(), "--key=locks/door", "--other-cluster"));
+    assertEquals(0, run("delete", "locks/door"), "it is there");
+  }
+
+  @Test
+  void theViewTellsTheClustersTime() {
+    Instant told = Instant.parse(RealNode.request().get("/v1/cluster").header("Trefoil-Time"));
+
+    assertEquals(0, Duration.between(told, Instant.now()).toHours());
+  }
+
+  @Test
   void surplusKeysAreFoundInSeveralPasses() throws IOException {
     List<String> keys = IntStream.range(0, 200).mapToObj(i -> "key " + i).toList();
     load(keys.size(), i -> keys.get(i) + "\tv");
@@ -349,7 +379,9 @@ class BackupCommandTest {
     List<String> found = new ArrayList<>();
 
     try (Trefoil store = Trefoil.builder().endpoints(List.of(URI.create(endpoint()))).build()) {
-      var surplus = new SurplusKeys(backup, KeySelection.of("", List.of(), ""), 101, store, 100);
+      var surplus =
+          new SurplusKeys(
+              backup, KeySelection.of("", List.of(), ""), 101, store, InstantSource.system(), 100);
       for (var next = surplus.next(); next.isPresent(); next = surplus.next()) {
         found.add(((RecordLine.Entry) next.get()).key().text());
       }

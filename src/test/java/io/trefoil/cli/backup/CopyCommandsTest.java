@@ -12,8 +12,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What backup and restore do with several clusters, and with folders that lack something.
 class CopyCommandsTest {
@@ -101,6 +105,22 @@ class CopyCommandsTest {
         .put("PUT a", Reply.problem(412, "precondition-failed", "refused", "-"));
     assertEquals(1, restore("--existing", "refuse"));
     assertTrue(captured.err().contains("key 'a' has a different value"), captured.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-48, 48})
+  void valuesExpireByTheClustersTimeWhateverThisMachinesClockSays(int hours) throws IOException {
+    Instant now = Instant.now().plus(Duration.ofHours(hours));
+    long day = Duration.ofDays(1).toMillis();
+    store.setTime(now);
+    ForeignBackup.write(
+        folder, "small", Map.of("live", now.toEpochMilli() + day, "over", now.toEpochMilli() - 1));
+
+    assertEquals(0, restore(), captured.err());
+
+    assertEquals(Set.of("live"), store.timesLeft().keySet());
+    assertEquals(day, Long.parseLong(store.timesLeft().get("live").replace("ms", "")), day / 24.0);
+    assertTrue(captured.err().contains("skipped (expired): over\n"), captured.err());
   }
 
   @Test

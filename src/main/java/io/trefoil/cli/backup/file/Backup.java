@@ -1,9 +1,12 @@
 package io.trefoil.cli.backup.file;
 
+import io.trefoil.core.model.RestoreState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A finished backup, for reading.
 ///
@@ -25,6 +28,16 @@ public record Backup(BackupTarget target, String folder, Manifest manifest) {
     try (InputStream content = found.get()) {
       return Optional.of(new Backup(target, folder, Manifest.read(target.address(name), content)));
     }
+  }
+
+  /// The [descent][RestoreState#descent] of a cluster that is restored from it.
+  ///
+  /// @throws DamagedBackupException if its history is damaged
+  public List<String> descentOfSuccessor() throws IOException {
+    var self = Backups.Finished.of(folder, manifest, History.in(target, folder));
+    return Stream.concat(Stream.of(self.originalName()), self.descent().stream())
+        .limit(RestoreState.MAX_DESCENT)
+        .toList();
   }
 
   /// Its full address.

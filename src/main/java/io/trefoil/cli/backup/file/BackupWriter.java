@@ -18,6 +18,7 @@ public final class BackupWriter implements AutoCloseable {
   private final BackupTarget target;
   private final SourceCluster origin;
   private final Instant begun;
+  private final History history;
   private final String name;
   private final ExecutorService uploads = Executors.newSingleThreadExecutor();
 
@@ -33,11 +34,14 @@ public final class BackupWriter implements AutoCloseable {
   /// Begins a backup.
   ///
   /// @param begun the time of its snapshot
+  /// @param history from [Backups#historyOfNext], which is called before the snapshot is taken
   /// @throws IOException if another run has taken a snapshot in the same millisecond
-  public BackupWriter(BackupTarget target, SourceCluster origin, Instant begun) throws IOException {
+  public BackupWriter(BackupTarget target, SourceCluster origin, Instant begun, History history)
+      throws IOException {
     this.target = target;
     this.origin = origin;
     this.begun = begun;
+    this.history = history.notBefore(begun);
     this.name = Backups.nameOf(begun, origin);
     this.file = new RecordsWriter(origin);
     if (!target.list(name).isEmpty()) {
@@ -103,6 +107,7 @@ public final class BackupWriter implements AutoCloseable {
             begun.toString(),
             Instant.now().toString(),
             stored);
+    target.put(name + "/" + History.NAME, history.encode());
     target.put(name + "/" + Manifest.NAME, manifest.encode());
     isFinished = true;
     return new Backup(target, name + "/", manifest);

@@ -2,26 +2,24 @@ package io.trefoil.cli.backup.file;
 
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
-import io.trefoil.cli.console.OneLine;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.text.ParsePosition;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The backups in a target. Each has a folder that is named `TIME-CLUSTERID`. A *series* is the
 /// backups with the same cluster id and the same prefix.
@@ -34,40 +32,73 @@ public record Backups(BackupTarget target) {
   /// An unfinished backup that is younger may still be running, so it is not deleted.
   private static final Duration ABANDONED = Duration.ofDays(1);
 
+  /// So many histories are read for a new backup, so that a large target does not slow it down.
+  private static final int HISTORIES = 64;
+
   /// A folder of the target.
   public sealed interface Folder {
 
     /// Its name in the target.
     String name();
+
+    /// Its [order][History#order], or its time if it has no history.
+    Instant order();
   }
 
   /// A backup with a valid manifest. Its other files have not been read.
   ///
   /// @param bytes the size of its keys and values
+  /// @param history empty for a backup of an earlier release
   public record Finished(
-      String name, SourceCluster origin, String prefix, Instant begun, long records, long bytes)
+      String name,
+      SourceCluster origin,
+      String prefix,
+      Instant begun,
+      long records,
+      long bytes,
+      Optional<History> history)
       implements Folder {
 
-    private static Finished of(String name, Manifest manifest) {
+    static Finished of(String name, Manifest manifest, Optional<History> history) {
       return new Finished(
           name,
           manifest.origin(),
           manifest.prefix(),
           Instant.parse(manifest.begun()),
           manifest.records(),
-          manifest.bytes());
+          manifest.bytes(),
+          history);
     }
 
-    private List<String> series() {
+    @Override
+    public Instant order() {
+      return history.map(History::order).orElse(begun);
+    }
+
+    /// The name that its folder had when it was made.
+    String originalName() {
+      return nameOf(begun, origin);
+    }
+
+    /// The descent of its cluster, with the cluster that it replaces if that is missing.
+    List<String> descent() {
+      List<String> known = history.map(History::descent).orElse(List.of());
+      return origin.replaces().isEmpty()
+              || known.stream().anyMatch(e -> e.endsWith(origin.replaces()))
+          ? known
+          : Stream.concat(Stream.of(origin.replaces()), known.stream()).toList();
+    }
+
+    List<String> series() {
       return List.of(origin.clusterId(), prefix);
     }
   }
 
   /// A backup that is still running, or was interrupted.
-  public record Unfinished(String name) implements Folder {}
+  public record Unfinished(String name, Instant order) implements Folder {}
 
-  /// A backup whose manifest cannot be read.
-  public record Unreadable(String name, String reason) implements Folder {}
+  /// A backup whose manifest or history cannot be read.
+  public record Unreadable(String name, String reason, Instant order) implements Folder {}
 
   static String nameOf(Instant begun, SourceCluster origin) {
     return TIME.format(begun) + "-" + origin.clusterId();
@@ -87,17 +118,51 @@ public record Backups(BackupTarget target) {
     return target.list("").contains(Manifest.NAME);
   }
 
-  /// All backups, in the order of their names. A backup that was renamed is among them. If the
-  /// target is itself a backup, that is the only one, and its name is `.`.
+  /// All backups, in the order in which they were made. A backup that was renamed is among them. If
+  /// the target is itself a backup, that is the only one, and its name is `.`.
   public List<Folder> list() throws IOException {
     if (isItselfABackup()) {
-      return List.of(Finished.of(".", open("").manifest()));
+      return List.of(Finished.of(".", open("").manifest(), History.in(target, "")));
     }
     List<Folder> folders = new ArrayList<>();
     for (String name : new TreeSet<>(target.list(""))) {
       read(name).ifPresent(folders::add);
     }
+    folders.sort(Comparator.comparing(Folder::order));
     return folders;
+  }
+
+  /// The history of a backup that begins now, and so comes after all that are in the target.
+  ///
+  /// @param descent that of the cluster
+  public History historyOfNext(List<String> descent) throws IOException {
+    Instant last =
+        new TreeSet<>(target.list(""))
+            .reversed().stream()
+                .limit(HISTORIES)
+                .map(this::orderOf)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    return new History(last.plusMillis(1), descent);
+  }
+
+  /// The order of a folder, as far as it can be told without its manifest. A folder that is damaged
+  /// or archived must not prevent new backups.
+  private Instant orderOf(String name) {
+    try {
+      Optional<History> history = History.in(target, name + "/");
+      return history.isPresent() ? history.get().order() : timeIn(name);
+    } catch (IOException _) {
+      return timeIn(name);
+    }
+  }
+
+  private static Instant timeIn(String name) {
+    try {
+      return Instant.from(TIME.parse(name, new ParsePosition(0)));
+    } catch (DateTimeException _) {
+      return Instant.EPOCH;
+    }
   }
 
   /// Empty for what is not a backup, such as `lost+found`.
@@ -106,17 +171,17 @@ public record Backups(BackupTarget target) {
     try {
       Optional<Manifest> manifest = Backup.in(target, name + "/").map(Backup::manifest);
       if (manifest.isPresent()) {
-        return Optional.of(Finished.of(name, manifest.get()));
+        return Optional.of(Finished.of(name, manifest.get(), History.in(target, name + "/")));
       }
-      folder = new Unfinished(name);
+      folder = new Unfinished(name, orderOf(name));
     } catch (DamagedBackupException | NewerFormatException | AccessDeniedException e) {
-      folder = new Unreadable(name, FileErrors.message(e));
+      folder = new Unreadable(name, FileErrors.message(e), orderOf(name));
     }
     return Optional.of(folder).filter(_ -> NAME.matcher(name).matches());
   }
 
-  /// The backup to restore: the target itself if it is a backup, or else the newest one in it. The
-  /// series of a cluster that another one has replaced are skipped.
+  /// The backup to restore: the target itself if it is a backup, or else the [newest][BackupChoice]
+  /// one in it.
   ///
   /// @param needsAllKeys whether to skip the backups of a prefix, if there are others
   /// @param warnings is told of each newer backup that is not finished
@@ -126,17 +191,17 @@ public record Backups(BackupTarget target) {
       return open("");
     }
     List<Folder> folders = list();
-    Optional<Finished> newest = newest(finished(folders), needsAllKeys);
-    String begun = newest.map(backup -> nameOf(backup.begun, backup.origin)).orElse("");
+    Optional<Finished> newest = new BackupChoice(target, finished(folders), needsAllKeys).newest();
+    Instant order = newest.map(Finished::order).orElse(Instant.MIN);
     for (Folder folder : folders.reversed()) {
-      if (folder instanceof Unreadable(var name, var reason) && name.compareTo(begun) > 0) {
+      if (folder instanceof Unreadable(_, var reason, _) && folder.order().isAfter(order)) {
         String advice =
             newest
                 .map(older -> ". The backup before it is " + target.address(older.name))
                 .orElse("");
         throw new CommandFailedException(ExitCode.REFUSED, reason + advice + ". Nothing was done.");
       }
-      if (folder instanceof Unfinished(var name) && name.compareTo(begun) > 0) {
+      if (folder instanceof Unfinished(var name, _) && folder.order().isAfter(order)) {
         warnings.accept(
             "skipping %s: it is not finished, or its %s is lost"
                 .formatted(target.address(name), Manifest.NAME));
@@ -154,41 +219,13 @@ public record Backups(BackupTarget target) {
         ExitCode.USAGE, target.address("") + " holds no finished backup. Nothing was done.");
   }
 
-  private Optional<Finished> newest(List<Finished> all, boolean needsAllKeys) {
-    List<Finished> full = all.stream().filter(backup -> backup.prefix.isEmpty()).toList();
-    List<Finished> candidates = needsAllKeys && !full.isEmpty() ? full : all;
-    Set<List<String>> replaced = new HashSet<>();
-    candidates.forEach(backup -> replaced.add(List.of(backup.origin.replaces(), backup.prefix)));
-    Map<List<String>, Finished> newest = new LinkedHashMap<>();
-    candidates.stream()
-        .filter(backup -> !replaced.contains(backup.series()))
-        .sorted(Comparator.comparing(Finished::begun))
-        .forEach(backup -> newest.put(backup.series(), backup));
-    if (newest.size() > 1) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED,
-          target.address("")
-              + " holds backups of several clusters or prefixes. Name one backup; the newest of each are:"
-              + newest.values().stream().map(this::line).collect(Collectors.joining()));
-    }
-    return newest.values().stream().findFirst();
-  }
-
-  private String line(Finished backup) {
-    return "%n  %s (cluster '%s', %,d records%s)"
-        .formatted(
-            target.address(backup.name),
-            backup.origin.cluster(),
-            backup.records,
-            backup.prefix.isEmpty() ? "" : " under '" + OneLine.of(backup.prefix) + "'");
-  }
-
   private static List<Finished> finished(List<Folder> folders) {
     return folders.stream().filter(Finished.class::isInstance).map(Finished.class::cast).toList();
   }
 
   /// Deletes the backups of a series that the retention does not keep, and the abandoned folders of
-  /// its cluster. Renamed backups and unreadable ones stay.
+  /// its cluster. Renamed backups and unreadable ones stay. So do those that are dated later than
+  /// the latest one, or were made later; they do not count either.
   ///
   /// @param latest the backup that was just made. It stays, whatever the clocks said
   /// @param deleted takes the address of each deleted folder
@@ -200,8 +237,10 @@ public record Backups(BackupTarget target) {
         list().stream()
             .filter(folder -> NAME.matcher(folder.name()).matches() && folder.name().endsWith(id))
             .toList();
+    Instant order = orderOf(nameOf(now, latest.origin()));
     List<Finished> series =
-        finished(own).stream()
+        finished(own).reversed().stream()
+            .filter(backup -> !backup.begun.isAfter(now) && !backup.order().isAfter(order))
             .filter(backup -> backup.series().equals(List.of(id, latest.prefix())))
             .toList();
     Set<Instant> kept = retention.kept(series.stream().map(Finished::begun).toList());
@@ -213,7 +252,7 @@ public record Backups(BackupTarget target) {
                 series.contains(backup)
                     && backup.begun.isBefore(now)
                     && !kept.contains(backup.begun);
-            case Unfinished(var name) -> name.compareTo(abandoned) < 0;
+            case Unfinished(var name, _) -> name.compareTo(abandoned) < 0;
             case Unreadable _ -> false;
           };
       if (goes) {

@@ -2,7 +2,6 @@ package io.trefoil.cli.backup.file;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,10 +14,12 @@ import java.util.Set;
 public record RetentionPolicy(int newest, int days) {
 
   /// The times of the backups that stay.
+  ///
+  /// @param times those of all backups, beginning with the one that was made last
   Set<Instant> kept(List<Instant> times) {
     Set<Instant> kept = new HashSet<>();
     Set<Instant> daysSeen = new HashSet<>();
-    for (Instant time : times.stream().sorted(Comparator.reverseOrder()).toList()) {
+    for (Instant time : times) {
       boolean isLastOfItsDay = daysSeen.add(time.truncatedTo(ChronoUnit.DAYS));
       if (kept.size() < newest || isLastOfItsDay && daysSeen.size() <= days) {
         kept.add(time);

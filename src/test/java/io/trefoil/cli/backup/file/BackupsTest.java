@@ -29,6 +29,8 @@ class BackupsTest {
   private static final SourceCluster SECOND = cluster('b', FIRST.clusterId());
   private static final SourceCluster STRANGER = cluster('c', "");
 
+  private static final int CENTURY = 100 * 365 * 24;
+
   @TempDir private Path folder;
 
   @Test
@@ -80,7 +82,8 @@ class BackupsTest {
 
   @Test
   void aRunThatFailsOrLosesAFileLeavesNothing() throws Exception {
-    try (var writer = new BackupWriter(new FolderTarget(folder), FIRST, NOON)) {
+    try (var writer =
+        new BackupWriter(new FolderTarget(folder), FIRST, NOON, new History(NOON, List.of()))) {
       for (int i = 0; i < 20; i++) {
         writer.add(new SavedRecord(new Key("k" + i), "a/b", new byte[1 << 20], "1", 0));
       }
@@ -111,6 +114,101 @@ class BackupsTest {
     assertEquals(
         newest.manifest(),
         new Backups(new FolderTarget(Path.of(newest.address()))).choose(false, _ -> {}).manifest());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-500, 500})
+  void aWrongClockChangesNeitherTheChoiceNorWhatIsKept(int wrong) throws Exception {
+    save(FIRST, "", 0);
+    Backup misdated = save(FIRST, "", wrong);
+    assertEquals(misdated, backups().choose(false, _ -> {}));
+
+    for (int hours = 1; hours <= 3; hours++) {
+      Backup latest = save(FIRST, "", hours);
+      prune(latest, new RetentionPolicy(2, 0));
+      assertEquals(latest, backups().choose(false, _ -> {}));
+    }
+
+    assertEquals(wrong > 0 ? names(FIRST, 2, 3, wrong) : names(FIRST, 2, 3), left());
+  }
+
+  @Test
+  void aBackupWithAClockThatWasBehindIsNotDeletedBeforeOlderOnes() throws Exception {
+    save(FIRST, "", 0);
+    save(FIRST, "", -500);
+
+    prune(save(FIRST, "", 1), new RetentionPolicy(2, 0));
+
+    assertEquals(names(FIRST, -500, 1), left());
+  }
+
+  @Test
+  void aDamagedBackupIsNotHiddenByAnOlderOneFromTheFuture() throws Exception {
+    Backup misdated = save(FIRST, "", 500);
+    Files.writeString(Path.of(save(FIRST, "", 0).address(), Manifest.NAME), "{");
+
+    assertTrue(refusal(false).contains("The backup before it is " + misdated.address()));
+  }
+
+  @Test
+  void backupsOfAnEarlierReleaseLeaveTheChoiceToTheUserIfOneIsFromTheFuture() throws Exception {
+    for (int hours : List.of(CENTURY, -CENTURY, 1 - CENTURY)) {
+      Files.delete(Path.of(save(FIRST, "", hours).address(), History.NAME));
+    }
+    String message = refusal(false);
+    assertTrue(message.contains("clock") && message.contains(name(FIRST, 1 - CENTURY)), message);
+
+    Backup latest = save(FIRST, "", 2 - CENTURY);
+    prune(latest, new RetentionPolicy(2, 0));
+
+    assertEquals(latest, backups().choose(false, _ -> {}));
+    assertEquals(names(FIRST, 1 - CENTURY, 2 - CENTURY, CENTURY), left());
+  }
+
+  @Test
+  void aRehearsalDoesNotHideTheBackupsThatFollowedIt() throws Exception {
+    save(FIRST, "", 0);
+    Backup rehearsal = save(SECOND, "", 1);
+    Backup real = save(FIRST, "", 2);
+
+    String message = refusal(true);
+
+    assertTrue(message.contains(real.address()) && message.contains(rehearsal.address()), message);
+  }
+
+  @Test
+  void aRehearsalDoesNotHideNewerDataAlthoughItsBackupIsTheLast() throws Exception {
+    Backup source = save(FIRST, "", 0);
+    Backup real = save(FIRST, "", 1);
+    save(SECOND, "", 2, source.descentOfSuccessor());
+    assertTrue(refusal(true).contains(real.address()));
+
+    backups().delete(name(FIRST, 0));
+    assertTrue(refusal(true).contains("restored from " + name(FIRST, 0)));
+  }
+
+  @Test
+  void theLastOfSeveralRecoveriesIsChosenAlthoughTheBackupsBetweenAreGone() throws Exception {
+    save(FIRST, "", 0);
+    Backup second = save(SECOND, "", 2, save(FIRST, "", 1).descentOfSuccessor());
+    List<String> descent = second.descentOfSuccessor();
+    assertEquals(List.of(name(SECOND, 2), name(FIRST, 1)), descent);
+    Backup third = save(cluster('d', SECOND.clusterId()), "", -9, descent);
+
+    for (String gone : descent) {
+      assertEquals(third, backups().choose(true, _ -> {}));
+      backups().delete(gone);
+    }
+    assertEquals(third, backups().choose(true, _ -> {}));
+  }
+
+  @Test
+  void aDamagedHistoryStopsTheChoiceButNoNewBackup() throws Exception {
+    save(FIRST, "", 0);
+    Files.writeString(Path.of(save(FIRST, "", 1).address(), History.NAME), "{}");
+    assertTrue(refusal(false).contains(History.NAME + " is damaged"));
+
+    assertEquals(save(FIRST, "", 2), backups().choose(false, _ -> {}));
   }
 
   @Test
@@ -170,8 +268,15 @@ class BackupsTest {
 
   private Backup save(SourceCluster origin, String prefix, int hours)
       throws IOException, InterruptedException {
+    return save(origin, prefix, hours, List.of());
+  }
+
+  private Backup save(SourceCluster origin, String prefix, int hours, List<String> descent)
+      throws IOException, InterruptedException {
+    History history = backups().historyOfNext(descent);
     try (var writer =
-        new BackupWriter(new FolderTarget(folder), origin, NOON.plus(Duration.ofHours(hours)))) {
+        new BackupWriter(
+            new FolderTarget(folder), origin, NOON.plus(Duration.ofHours(hours)), history)) {
       return writer.finish(prefix, 1, 1);
     }
   }
