@@ -89,9 +89,10 @@ final class LogCheck {
   private void searchNotes(TornEnd end) throws IOException {
     try (InputStream in = Files.newInputStream(end.file())) {
       in.skipNBytes(end.offset() - end.offset() % LogFile.BLOCK_BYTES);
-      for (byte[] bytes; (bytes = in.readNBytes(LogFile.BLOCK_BYTES)).length > 0; ) {
+      byte[] bytes = new byte[LogFile.BLOCK_BYTES];
+      for (int read; (read = in.readNBytes(bytes, 0, bytes.length)) > 0; ) {
         ByteBuffer block = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        for (int at = 0; at + NOTE_BYTES <= bytes.length; at++) {
+        for (int at = 0; at + NOTE_BYTES <= read; at++) {
           if (isNote(block, at, salt)) {
             noted = Math.max(noted, block.getLong(at + Long.BYTES));
           }

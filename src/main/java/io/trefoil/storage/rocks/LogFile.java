@@ -109,7 +109,7 @@ final class LogFile {
       if (block.getInt(at) != checksum(block, at + TYPE_AT, end)) {
         return tornAt(hole(block, at, end, "a checksum mismatch"));
       }
-      entry.write(block.array(), at + HEADER_BYTES, end - at - HEADER_BYTES);
+      entry.write(block.array(), block.arrayOffset() + at + HEADER_BYTES, end - at - HEADER_BYTES);
       if (type == WHOLE || type == LAST_PART) {
         entries.accept(ByteBuffer.wrap(entry.toByteArray()).order(ByteOrder.LITTLE_ENDIAN));
         entry.reset();

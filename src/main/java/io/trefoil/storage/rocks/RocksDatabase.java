@@ -370,7 +370,8 @@ public final class RocksDatabase implements AutoCloseable {
         files.forEach(found::add);
       }
     }
-    found.sort(Comparator.comparing((Path file) -> file.toString().length()).thenComparing(f -> f));
+    found.sort(
+        Comparator.comparingInt((Path file) -> file.toString().length()).thenComparing(f -> f));
     return found;
   }
 
