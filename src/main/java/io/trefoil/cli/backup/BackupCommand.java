@@ -2,10 +2,10 @@ package io.trefoil.cli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.BackupHistory;
 import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.backup.file.BackupWriter;
 import io.trefoil.cli.backup.file.Backups;
-import io.trefoil.cli.backup.file.History;
 import io.trefoil.cli.backup.file.RetentionPolicy;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
@@ -106,7 +106,7 @@ public final class BackupCommand extends ResultCommand {
           ExitCode.REFUSED, "the cluster waits for its restore, so it cannot be backed up");
     }
     cluster.announce("backup", prefix);
-    History history = new Backups(target).historyOfNext(state.descent());
+    BackupHistory history = new Backups(target).historyOfNext(state.descent());
     for (int attempt = 0; attempt < MAX_SNAPSHOTS; attempt++) {
       ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(prefix);
       int partitions = state.origin().partitions();

@@ -34,7 +34,7 @@ public record Backup(BackupTarget target, String folder, Manifest manifest) {
   ///
   /// @throws DamagedBackupException if its history is damaged
   public List<String> descentOfSuccessor() throws IOException {
-    var self = Backups.Finished.of(folder, manifest, History.in(target, folder));
+    var self = Backups.Finished.of(folder, manifest, BackupHistory.in(target, folder));
     return Stream.concat(Stream.of(self.originalName()), self.descent().stream())
         .limit(RestoreState.MAX_DESCENT)
         .toList();

@@ -18,7 +18,7 @@ public final class BackupWriter implements AutoCloseable {
   private final BackupTarget target;
   private final SourceCluster origin;
   private final Instant begun;
-  private final History history;
+  private final BackupHistory history;
   private final String name;
   private final ExecutorService uploads = Executors.newSingleThreadExecutor();
 
@@ -36,7 +36,8 @@ public final class BackupWriter implements AutoCloseable {
   /// @param begun the time of its snapshot
   /// @param history from [Backups#historyOfNext], which is called before the snapshot is taken
   /// @throws IOException if another run has taken a snapshot in the same millisecond
-  public BackupWriter(BackupTarget target, SourceCluster origin, Instant begun, History history)
+  public BackupWriter(
+      BackupTarget target, SourceCluster origin, Instant begun, BackupHistory history)
       throws IOException {
     this.target = target;
     this.origin = origin;
@@ -107,7 +108,7 @@ public final class BackupWriter implements AutoCloseable {
             begun.toString(),
             Instant.now().toString(),
             stored);
-    target.put(name + "/" + History.NAME, history.encode());
+    target.put(name + "/" + BackupHistory.NAME, history.encode());
     target.put(name + "/" + Manifest.NAME, manifest.encode());
     isFinished = true;
     return new Backup(target, name + "/", manifest);

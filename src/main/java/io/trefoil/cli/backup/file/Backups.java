@@ -41,7 +41,7 @@ public record Backups(BackupTarget target) {
     /// Its name in the target.
     String name();
 
-    /// Its [order][History#order], or its time if it has no history.
+    /// Its [order][BackupHistory#order], or its time if it has no history.
     Instant order();
   }
 
@@ -56,10 +56,10 @@ public record Backups(BackupTarget target) {
       Instant begun,
       long records,
       long bytes,
-      Optional<History> history)
+      Optional<BackupHistory> history)
       implements Folder {
 
-    static Finished of(String name, Manifest manifest, Optional<History> history) {
+    static Finished of(String name, Manifest manifest, Optional<BackupHistory> history) {
       return new Finished(
           name,
           manifest.origin(),
@@ -72,7 +72,7 @@ public record Backups(BackupTarget target) {
 
     @Override
     public Instant order() {
-      return history.map(History::order).orElse(begun);
+      return history.map(BackupHistory::order).orElse(begun);
     }
 
     /// The name that its folder had when it was made.
@@ -82,7 +82,7 @@ public record Backups(BackupTarget target) {
 
     /// The descent of its cluster, with the cluster that it replaces if that is missing.
     List<String> descent() {
-      List<String> known = history.map(History::descent).orElse(List.of());
+      List<String> known = history.map(BackupHistory::descent).orElse(List.of());
       return origin.replaces().isEmpty()
               || known.stream().anyMatch(e -> e.endsWith(origin.replaces()))
           ? known
@@ -122,7 +122,7 @@ public record Backups(BackupTarget target) {
   /// the target is itself a backup, that is the only one, and its name is `.`.
   public List<Folder> list() throws IOException {
     if (isItselfABackup()) {
-      return List.of(Finished.of(".", open("").manifest(), History.in(target, "")));
+      return List.of(Finished.of(".", open("").manifest(), BackupHistory.in(target, "")));
     }
     List<Folder> folders = new ArrayList<>();
     for (String name : new TreeSet<>(target.list(""))) {
@@ -135,7 +135,7 @@ public record Backups(BackupTarget target) {
   /// The history of a backup that begins now, and so comes after all that are in the target.
   ///
   /// @param descent that of the cluster
-  public History historyOfNext(List<String> descent) throws IOException {
+  public BackupHistory historyOfNext(List<String> descent) throws IOException {
     Instant last =
         new TreeSet<>(target.list(""))
             .reversed().stream()
@@ -143,14 +143,14 @@ public record Backups(BackupTarget target) {
                 .map(this::orderOf)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-    return new History(last.plusMillis(1), descent);
+    return new BackupHistory(last.plusMillis(1), descent);
   }
 
   /// The order of a folder, as far as it can be told without its manifest. A folder that is damaged
   /// or archived must not prevent new backups.
   private Instant orderOf(String name) {
     try {
-      Optional<History> history = History.in(target, name + "/");
+      Optional<BackupHistory> history = BackupHistory.in(target, name + "/");
       return history.isPresent() ? history.get().order() : timeIn(name);
     } catch (IOException _) {
       return timeIn(name);
@@ -171,7 +171,7 @@ public record Backups(BackupTarget target) {
     try {
       Optional<Manifest> manifest = Backup.in(target, name + "/").map(Backup::manifest);
       if (manifest.isPresent()) {
-        return Optional.of(Finished.of(name, manifest.get(), History.in(target, name + "/")));
+        return Optional.of(Finished.of(name, manifest.get(), BackupHistory.in(target, name + "/")));
       }
       folder = new Unfinished(name, orderOf(name));
     } catch (DamagedBackupException | NewerFormatException | AccessDeniedException e) {

@@ -83,7 +83,8 @@ class BackupsTest {
   @Test
   void aRunThatFailsOrLosesAFileLeavesNothing() throws Exception {
     try (var writer =
-        new BackupWriter(new FolderTarget(folder), FIRST, NOON, new History(NOON, List.of()))) {
+        new BackupWriter(
+            new FolderTarget(folder), FIRST, NOON, new BackupHistory(NOON, List.of()))) {
       for (int i = 0; i < 20; i++) {
         writer.add(new SavedRecord(new Key("k" + i), "a/b", new byte[1 << 20], "1", 0));
       }
@@ -153,7 +154,7 @@ class BackupsTest {
   @Test
   void backupsOfAnEarlierReleaseLeaveTheChoiceToTheUserIfOneIsFromTheFuture() throws Exception {
     for (int hours : List.of(CENTURY, -CENTURY, 1 - CENTURY)) {
-      Files.delete(Path.of(save(FIRST, "", hours).address(), History.NAME));
+      Files.delete(Path.of(save(FIRST, "", hours).address(), BackupHistory.NAME));
     }
     String message = refusal(false);
     assertTrue(message.contains("clock") && message.contains(name(FIRST, 1 - CENTURY)), message);
@@ -205,8 +206,8 @@ class BackupsTest {
   @Test
   void aDamagedHistoryStopsTheChoiceButNoNewBackup() throws Exception {
     save(FIRST, "", 0);
-    Files.writeString(Path.of(save(FIRST, "", 1).address(), History.NAME), "{}");
-    assertTrue(refusal(false).contains(History.NAME + " is damaged"));
+    Files.writeString(Path.of(save(FIRST, "", 1).address(), BackupHistory.NAME), "{}");
+    assertTrue(refusal(false).contains(BackupHistory.NAME + " is damaged"));
 
     assertEquals(save(FIRST, "", 2), backups().choose(false, _ -> {}));
   }
@@ -273,7 +274,7 @@ class BackupsTest {
 
   private Backup save(SourceCluster origin, String prefix, int hours, List<String> descent)
       throws IOException, InterruptedException {
-    History history = backups().historyOfNext(descent);
+    BackupHistory history = backups().historyOfNext(descent);
     try (var writer =
         new BackupWriter(
             new FolderTarget(folder), origin, NOON.plus(Duration.ofHours(hours)), history)) {

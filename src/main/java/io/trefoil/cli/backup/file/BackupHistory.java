@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.core.model.RestoreState;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /// @param order sorts the backups of a target as they were made, whatever the clocks said. It is
 ///   the backup's time, or a moment after the highest order in the target, if that is later
 /// @param descent the [descent][RestoreState#descent] of the cluster that was saved
-public record History(Instant order, List<String> descent) {
+public record BackupHistory(Instant order, List<String> descent) {
 
   /// The name of the file.
   static final String NAME = "history.json";
@@ -28,7 +29,7 @@ public record History(Instant order, List<String> descent) {
   /// Reads the file in a folder; empty for a backup of an earlier release.
   ///
   /// @throws DamagedBackupException if it is not valid
-  static Optional<History> in(BackupTarget target, String folder) throws IOException {
+  static Optional<BackupHistory> in(BackupTarget target, String folder) throws IOException {
     Optional<InputStream> found = target.get(folder + NAME);
     if (found.isEmpty()) {
       return Optional.empty();
@@ -36,7 +37,7 @@ public record History(Instant order, List<String> descent) {
     try (InputStream content = found.get()) {
       JsonNode json = JSON.readTree(content);
       List<String> descent = json.path("descent").valueStream().map(JsonNode::asText).toList();
-      var history = new History(Instant.parse(json.path("order").asText()), descent);
+      var history = new BackupHistory(Instant.parse(json.path("order").asText()), descent);
       if (history.json().equals(json) && RestoreState.isDescent(descent)) {
         return Optional.of(history);
       }
@@ -49,13 +50,13 @@ public record History(Instant order, List<String> descent) {
   }
 
   /// The same for a backup of this time.
-  History notBefore(Instant begun) {
-    return begun.isAfter(order) ? new History(begun, descent) : this;
+  BackupHistory notBefore(Instant begun) {
+    return begun.isAfter(order) ? new BackupHistory(begun, descent) : this;
   }
 
   /// The content of the file.
-  byte[] encode() throws IOException {
-    return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json());
+  byte[] encode() {
+    return json().toPrettyString().getBytes(StandardCharsets.UTF_8);
   }
 
   private ObjectNode json() {
