@@ -8,7 +8,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.core.machine.Command.ForceCouncil;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +36,9 @@ public final class CouncilForceCommand extends ResultCommand {
           "Do this once, for the whole cluster, at one node that reaches all remaining members.",
           "A node that is cut off has an old map: keys that have moved since would be lost.");
 
+  /// The node waits until the lost members have been silent for this long.
+  private static final Duration NODE_WAITS = Duration.ofSeconds(10);
+
   @Mixin private EndpointOptions nodes;
 
   @Option(
@@ -61,7 +64,7 @@ public final class CouncilForceCommand extends ResultCommand {
         nodes
             .send(
                 HttpCall.post("/v1/cluster/council:force", body().toString()).expecting(),
-                ForceCouncil.SILENCE)
+                NODE_WAITS)
             .json();
     if (isJson()) {
       console.json(view);
