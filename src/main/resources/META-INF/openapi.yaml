@@ -1359,8 +1359,8 @@ components:
       in: header
       description: |
         How long the value lives: 100 ms to 365 days (`trefoil.limits.ttl`), as a whole number with ms, s,
-        m, h or d. Then the key has no value.
-      schema: {type: string, pattern: '^[0-9]{1,11}(ms|s|m|h|d)$'}
+        m, h or d. Then the key has no value. With `keep`, it expires when the old value would have.
+      schema: {type: string, pattern: '^([0-9]{1,11}(ms|s|m|h|d)|keep)$'}
       x-sample: 30s
     Timeout:
       name: Trefoil-Timeout
@@ -1967,7 +1967,7 @@ components:
         value: {type: string, description: 'The new value, as text.'}
         base64: {type: string, description: 'The new value, as base64, in place of `value`.'}
         contentType: {type: string, description: The media type of the value.}
-        ttl: {type: string, description: 'How long the value lives, as in `Trefoil-TTL`.'}
+        ttl: {type: string, description: 'How long the value lives, as in `Trefoil-TTL`; `keep` only in a transaction.'}
         timeLeft:
           type: string
           description: For a PUT that restores a saved value, in place of `ttl`. It may be above `trefoil.limits.ttl`.

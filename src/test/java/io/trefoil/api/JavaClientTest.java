@@ -144,6 +144,53 @@ class JavaClientTest {
     assertEquals(Optional.empty(), store.get(key).orElseThrow().expires());
   }
 
+  public record Login(int visits) {}
+
+  @Test
+  void everyKindOfUpdateKeepsTheExpiryAndUnknownFields() {
+    String key = "java/login";
+    store.put(key, Map.of("visits", 0, "address", "here"), PLAIN.ttl(Duration.ofHours(1)));
+    Optional<Instant> expires = store.get(key).orElseThrow().expires();
+    Function<Optional<Login>, Login> visit = old -> new Login(old.orElseThrow().visits() + 1);
+
+    assertEquals(expires, store.update(key, old -> old.orElseThrow().value()).expires());
+    store.update(key, Login.class, visit);
+    store.async().update(key, Login.class, visit).join();
+    try (var held = store.lock("java/login-lock").ttl(Duration.ofHours(1)).acquire()) {
+      store.update(key, Login.class, visit, PLAIN.fencedBy(held));
+    }
+    store.transaction(
+        tx -> {
+          tx.put(key, visit.apply(tx.get(key, Login.class)));
+          tx.put(key, visit.apply(tx.get(key, Login.class)));
+          return null;
+        });
+
+    Entry last = store.get(key).orElseThrow();
+    assertEquals("{\"visits\":5,\"address\":\"here\"}", last.text());
+    assertEquals(expires, last.expires());
+    store.update(key, Login.class, visit, PLAIN.ttl(Duration.ofDays(1)));
+    assertTrue(store.get(key).flatMap(Entry::expires).orElseThrow().isAfter(expires.orElseThrow()));
+  }
+
+  @Test
+  void aTransactionReplacesAKeyThatItHasNotReadOrHasDeleted() {
+    List<String> keys = List.of("java/blind", "java/deleted");
+    keys.forEach(key -> store.put(key, Map.of("address", "here"), PLAIN.ttl(Duration.ofHours(1))));
+
+    store.transaction(
+        tx -> {
+          tx.get("java/deleted", Login.class).ifPresent(_ -> tx.delete("java/deleted"));
+          keys.forEach(key -> tx.put(key, new Login(1)));
+          return null;
+        });
+
+    for (String key : keys) {
+      assertEquals("{\"visits\":1}", store.get(key).orElseThrow().text());
+      assertEquals(Optional.empty(), store.get(key).orElseThrow().expires());
+    }
+  }
+
   @Test
   void oddKeysAreWrittenWatchedListedAndDeleted() throws InterruptedException {
     List<String> keys =

@@ -368,6 +368,35 @@ class RealNodeTest {
   }
 
   @Test
+  void aWriteKeepsTheExpiryIfItAsksForThat() {
+    Supplier<RequestSpecification> keep = () -> request().header("Trefoil-TTL", "keep").body("2");
+    keep.get().put("/v1/kv/kept").then().statusCode(204);
+    assertNull(request().get("/v1/kv/kept").header("Trefoil-Expires"));
+    String tag = request().post("/v1/kv/kept?expire=1h").header("ETag");
+    String expires = request().get("/v1/kv/kept").header("Trefoil-Expires");
+
+    Supplier<Response> once =
+        () -> keep.get().header("If-Match", tag).header("Idempotency-Key", "k").put("/v1/kv/kept");
+    String next = once.get().then().statusCode(204).extract().header("ETag");
+
+    once.get().then().statusCode(204).header("ETag", next);
+    keep.get().header("If-Match", tag).put("/v1/kv/kept").then().statusCode(412);
+    keep.get().header("Trefoil-Ack", "all").put("/v1/kv/kept").then().statusCode(400);
+    request().get("/v1/kv/kept").then().header("ETag", next).header("Trefoil-Expires", expires);
+  }
+
+  @Test
+  void aBatchCannotKeepAnExpiry() {
+    request()
+        .contentType("application/json")
+        .body(
+            "{\"operations\":[{\"method\":\"PUT\",\"key\":\"a\",\"value\":\"\",\"ttl\":\"keep\"}]}")
+        .post("/v1/kv:batch")
+        .then()
+        .body("outcomes[0].status", equalTo(400));
+  }
+
+  @Test
   void anIdempotencyKeyIsRefusedForAnotherRequest() {
     Supplier<RequestSpecification> named = () -> request().header("Idempotency-Key", "one");
     named.get().body("1").put("/v1/kv/reused").then().statusCode(204);

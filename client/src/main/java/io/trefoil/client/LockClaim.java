@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class LockClaim {
 
   private final Lock lock;
-  private final String mark = UUID.randomUUID().toString();
+
+  /**
+   * Null until a write may have been done. A process may be copied from a snapshot while it waits,
+   * and copies with one mark would all take the lock for their own.
+   */
+  private volatile @Nullable String mark;
+
   private volatile @Nullable String version;
-  private volatile boolean mayBeWritten;
 
   /** The client's moves to another cluster before the lock was taken. */
   private volatile int moves;
@@ -81,7 +86,7 @@ final class LockClaim {
 
   /** Frees the lock if it is this holder's. */
   void release(Trefoil store) {
-    boolean isMine = version != null || mayBeWritten && findVersion(store);
+    boolean isMine = version != null || mark != null && findVersion(store);
     while (isMine) {
       try {
         store.delete(lock.key, ifVersion(lastVersion()));
@@ -107,15 +112,20 @@ final class LockClaim {
 
   private Optional<Written> write(Trefoil store, WriteOptions condition) {
     Stopwatch begun = store.transport().stopwatch();
+    String earlier = mark;
+    mark = earlier == null ? UUID.randomUUID().toString() : earlier;
     Value value = Value.of(lock.holder, "text/plain; charset=utf-8; claim=" + mark);
-    mayBeWritten = true;
     try {
       Written written = store.put(lock.key, value, condition.ttl(lock.ttl));
       version = written.version();
       renewed = begun;
       return Optional.of(written);
     } catch (RefusedException e) {
+      mark = earlier;
       return Optional.empty();
+    } catch (NotDoneException e) {
+      mark = earlier;
+      throw e;
     }
   }
 
@@ -126,7 +136,8 @@ final class LockClaim {
   }
 
   private boolean isMine(Entry entry) {
-    return entry.contentType().contains(mark);
+    String own = mark;
+    return own != null && entry.contentType().contains(own);
   }
 
   private static WriteOptions ifVersion(String version) {

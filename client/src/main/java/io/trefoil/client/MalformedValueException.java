@@ -3,17 +3,25 @@ package io.trefoil.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 
-/** A key's value cannot be read as the requested type. The cause is Jackson's exception. */
+/**
+ * A key's value cannot be read as the requested type, or an update as that type would lose some of
+ * its fields. The cause says why.
+ */
 public final class MalformedValueException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final String key;
 
-  MalformedValueException(String key, Class<?> type, IOException cause) {
+  /**
+   * @param use {@code read} or {@code updated}
+   */
+  MalformedValueException(String key, String use, Class<?> type, IOException cause) {
     super(
         "the value of '"
             + key
-            + "' cannot be read as "
+            + "' cannot be "
+            + use
+            + " as "
             + type.getTypeName()
             + ": "
             + (cause instanceof JsonProcessingException json

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -25,6 +27,13 @@ public final class Transaction {
   private final Map<String, Optional<Entry>> read = new LinkedHashMap<>();
   private final Map<String, Optional<Value>> written = new HashMap<>();
   private final List<Operation<?>> writes = new ArrayList<>();
+
+  /** The keys that the function has read, with the classes as which it has read them. */
+  private final Map<String, List<Class<?>>> readAs = new HashMap<>();
+
+  /** The keys that were read or written with an expiry. */
+  private final Set<String> expiring = new HashSet<>();
+
   private boolean isOver;
 
   Transaction(Trefoil store, Deadline deadline) {
@@ -39,9 +48,13 @@ public final class Transaction {
    */
   public Optional<Value> get(String key) {
     requireRunning();
-    return written.containsKey(key)
-        ? written.get(key)
-        : read.computeIfAbsent(key, store.until(deadline)::get).map(Entry::value);
+    readAs.putIfAbsent(key, new ArrayList<>());
+    if (written.containsKey(key)) {
+      return written.get(key);
+    }
+    Optional<Entry> found = read.computeIfAbsent(key, store.until(deadline)::get);
+    found.flatMap(Entry::expires).ifPresent(any -> expiring.add(key));
+    return found.map(Entry::value);
   }
 
   /**
@@ -49,17 +62,34 @@ public final class Transaction {
    * Trefoil#get(String,Class)}.
    */
   public <T> Optional<T> get(String key, Class<T> type) {
-    return get(key).map(value -> store.codec.decode(key, value, type));
+    Optional<T> object = get(key).map(value -> store.codec.decode(key, value, type));
+    requireNonNull(readAs.get(key)).add(type);
+    return object;
   }
 
-  /** Writes a value, and removes the key's expiry; see {@link Trefoil#put(String,Object)}. */
+  /**
+   * Writes a value. If the function has read the key, this is an {@link
+   * Trefoil#update(String,Class,Function) update}: the key keeps its expiry, and the JSON fields
+   * that the class which was read does not know. To replace all that, {@link #delete} the key
+   * first.
+   */
   public void put(String key, Object value) {
-    put(key, store.encode(value), WriteOptions.defaults());
+    WriteOptions plain = WriteOptions.defaults();
+    boolean keeps = readAs.containsKey(key) && expiring.contains(key);
+    put(key, encode(key, value), keeps ? plain.keepingExpiry() : plain);
   }
 
-  /** Writes a value that expires this long after the commit. */
+  /** Like {@link #put(String,Object)}, but the value expires this long after the commit. */
   public void put(String key, Object value, Duration ttl) {
-    put(key, store.encode(value), WriteOptions.defaults().ttl(ttl));
+    put(key, encode(key, value), WriteOptions.defaults().ttl(ttl));
+  }
+
+  private Value encode(String key, Object value) {
+    return readAs.getOrDefault(key, List.of()).stream()
+        .filter(type -> type.isInstance(value))
+        .findFirst()
+        .flatMap(type -> get(key).map(old -> store.codec.encodeUpdate(key, old, type, value)))
+        .orElseGet(() -> store.encode(value));
   }
 
   private void put(String key, Value value, WriteOptions options) {
@@ -141,6 +171,9 @@ public final class Transaction {
 
   private void write(Operation<?> operation, Optional<Value> result) {
     requireRunning();
+    if (operation.options.fields.containsKey("ttl")) {
+      expiring.add(operation.key());
+    }
     writes.add(operation);
     written.put(operation.key(), result);
   }

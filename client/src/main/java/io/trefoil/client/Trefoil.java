@@ -258,7 +258,7 @@ public final class Trefoil implements AutoCloseable {
    * function may run several times. If the function throws, nothing is written, and its exception
    * reaches the caller.
    *
-   * <p>Like {@code put}, an update removes the key's expiry.
+   * <p>The key keeps its expiry.
    *
    * @param function gets the current entry, or empty if the key has no value. It must not return
    *     null
@@ -271,8 +271,8 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Like {@link #update(String,Function)}, with a time to live, a fence or a timeout. The returned
-   * entry does not show the new expiry; {@link #get} does.
+   * Like {@link #update(String,Function)}, with a new time to live, a fence or a timeout. The
+   * returned entry does not show a new expiry; {@link #get} does.
    *
    * @throws IllegalArgumentException if the options have a condition or an Idempotency-Key
    */
@@ -281,9 +281,12 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Like {@link #update(String,Function)}, with the values as objects.
+   * Like {@link #update(String,Function)}, with the values as objects. JSON fields that the class
+   * does not know are kept.
    *
    * @return the object that was written
+   * @throws MalformedValueException also if the function has changed a list so that the unknown
+   *     fields of its elements cannot be placed. Nothing is written then
    */
   public <T> T update(String key, Class<T> type, Function<Optional<T>, T> function) {
     return update(key, type, function, WriteOptions.defaults());
@@ -297,7 +300,9 @@ public final class Trefoil implements AutoCloseable {
         key,
         found -> {
           last.set(function.apply(found.map(entry -> decode(entry, type))));
-          return encode(last.get());
+          return found
+              .map(entry -> codec.encodeUpdate(key, entry.value(), type, last.get()))
+              .orElseGet(() -> encode(last.get()));
         },
         options);
     return last.get();

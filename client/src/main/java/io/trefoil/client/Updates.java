@@ -1,5 +1,6 @@
 package io.trefoil.client;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -37,10 +38,13 @@ final class Updates {
           Objects.requireNonNull(function.apply(found), "the function of an update returned null");
       WriteOptions condition =
           found.map(entry -> options.ifVersion(entry.version())).orElseGet(options::ifAbsent);
+      Optional<Instant> kept =
+          found.flatMap(Entry::expires).filter(any -> !options.fields.containsKey("ttl"));
+      WriteOptions write = kept.isPresent() ? condition.keepingExpiry() : condition;
       try {
-        Written written = store.until(deadline).put(key, value, condition.untimed());
+        Written written = store.until(deadline).put(key, value, write.untimed());
         pace.won(written.version(), begun, System.nanoTime());
-        return new Entry(key, value, written.version(), Optional.empty());
+        return new Entry(key, value, written.version(), kept);
       } catch (RefusedException e) {
         if (e.isLockLost()) {
           throw e;

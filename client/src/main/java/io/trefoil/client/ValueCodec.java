@@ -1,9 +1,17 @@
 package io.trefoil.client;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +27,14 @@ final class ValueCodec {
             .findAndRegisterModules()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
+  }
+
+  /** Keeps all digits of a number, whatever the application's mapper does with them. */
+  private static final class Exact {
+    static final ObjectMapper MAPPER =
+        new ObjectMapper()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
   }
 
   ValueCodec(Optional<ObjectMapper> own) {
@@ -42,6 +58,88 @@ final class ValueCodec {
       throw new IllegalArgumentException(
           "a " + object.getClass().getName() + " cannot be written as JSON: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Encodes an object that replaces a stored value which was read as {@code type}. The fields that
+   * this class does not know are carried over.
+   *
+   * @throws MalformedValueException if that is impossible
+   */
+  Value encodeUpdate(String key, Value stored, Class<?> type, Object object) {
+    Value plain = encode(object);
+    if (object instanceof Value || object instanceof String || object instanceof byte[]) {
+      return plain;
+    }
+    try {
+      Value known = rewritten(key, stored, type);
+      if (Arrays.equals(known.bytes(), stored.bytes()) || !tree(stored).isContainerNode()) {
+        return plain;
+      }
+      JsonNode next = tree(plain);
+      var unknown = UnknownFields.find(tree(stored), tree(known), next);
+      if (unknown.isEmpty()) {
+        return plain;
+      }
+      List<UnknownFields.Field> all = unknown.values().stream().flatMap(List::stream).toList();
+      if (!addIfIgnored(all, next, type)) {
+        for (List<UnknownFields.Field> fields : unknown.values()) {
+          addIfIgnored(fields, next, type);
+        }
+      }
+      return value(next);
+    } catch (IOException e) {
+      throw new MalformedValueException(key, "updated", type, e);
+    }
+  }
+
+  /**
+   * Adds fields to a document, unless the class would read them. It writes an alias under another
+   * name, so the alias only seems unknown, and its old value would override the new one. Fields
+   * that differ each time that the class writes them are not compared.
+   */
+  private boolean addIfIgnored(List<UnknownFields.Field> fields, JsonNode next, Class<?> type)
+      throws IOException {
+    Value before = value(next);
+    Map<String, List<String>> given = JsonLeaves.of(next);
+    fields.forEach(field -> field.owner().set(field.name(), field.value()));
+    Map<String, List<String>> with = leavesAsRead(value(next), type);
+    Map<String, List<String>> without = leavesAsRead(before, type);
+    boolean isIgnored =
+        with.keySet().equals(without.keySet())
+            && without.entrySet().stream()
+                .filter(given.entrySet()::contains)
+                .allMatch(with.entrySet()::contains);
+    if (!isIgnored) {
+      fields.forEach(field -> field.owner().remove(field.name()));
+    }
+    return isIgnored;
+  }
+
+  private Map<String, List<String>> leavesAsRead(Value value, Class<?> type) throws IOException {
+    try {
+      return JsonLeaves.of(tree(rewritten("", value, type)));
+    } catch (MalformedValueException | IllegalArgumentException e) {
+      return Map.of();
+    }
+  }
+
+  private Value rewritten(String key, Value value, Class<?> type) {
+    return encode(decode(key, value, type));
+  }
+
+  private JsonNode tree(Value value) throws IOException {
+    try (JsonParser parser = mapper.get().createParser(value.bytes())) {
+      return Exact.MAPPER.readTree(parser);
+    }
+  }
+
+  private Value value(JsonNode tree) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (JsonGenerator generator = mapper.get().createGenerator(bytes)) {
+      Exact.MAPPER.writeTree(generator, tree);
+    }
+    return Value.of(bytes.toByteArray(), "application/json");
   }
 
   <T> T decode(String key, Value value, Class<T> type) {
@@ -75,7 +173,7 @@ final class ValueCodec {
               + e.getOriginalMessage(),
           e);
     } catch (IOException e) {
-      throw new MalformedValueException(key, type, e);
+      throw new MalformedValueException(key, "read", type, e);
     }
   }
 }

@@ -122,6 +122,11 @@ public final class WriteOptions {
     return new WriteOptions(fields, Optional.of(positive("timeout", time)), fence);
   }
 
+  /** Makes a put keep the key's expiry. A node that cannot do that rejects the request. */
+  WriteOptions keepingExpiry() {
+    return with("ttl", "keep");
+  }
+
   WriteOptions untimed() {
     return new WriteOptions(fields, Optional.empty(), fence);
   }

@@ -2,6 +2,7 @@ package io.trefoil.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,6 +85,18 @@ class HeldLockTest extends StandIns {
     Trefoil store = withoutRetries(node);
     assertThrows(UnknownOutcomeException.class, () -> store.add("b", 1, fenced));
     assertEquals(1, node.seen.size());
+  }
+
+  /** A copy of the waiting process would have the mark of the attempt that failed. */
+  @Test
+  void aWaiterHasNoMarkUntilItMayHaveWritten() {
+    StandIn node =
+        node(ABSENT, Reply.problem(412, "precondition-failed", "refused"), ABSENT, WRITTEN);
+    Trefoil store = client(node);
+    var claim = new LockClaim(store.lock("a"));
+    assertFalse(claim.take(store).isPresent());
+    assertTrue(claim.take(store).isPresent());
+    assertNotEquals(node.headers("Content-Type").get(1), node.headers("Content-Type").get(3));
   }
 
   /** Takes a lock whose renewals go to this node. */

@@ -17,7 +17,8 @@ import java.util.Optional;
 ///
 /// @param ack how many replicas must acknowledge a write: `Trefoil-Ack`
 /// @param idempotency the `Idempotency-Key`
-/// @param ttlMillis how long after the request a written value expires: `Trefoil-TTL`; 0 for never
+/// @param ttlMillis how long after the request a written value expires: `Trefoil-TTL`; 0 for never,
+///   or [Request#KEEP_TTL]
 /// @param timeoutMillis the time limit for the answer: `Trefoil-Timeout`
 /// @param namesCondition whether it has `If-Match` or `If-None-Match`
 public record RequestOptions(
@@ -82,7 +83,7 @@ public record RequestOptions(
         single(headers, ACK).map(RequestOptions::ackOf).orElse(Ack.QUORUM),
         single(headers, IDEMPOTENCY_KEY).map(IdempotencyKey::parse).orElse(IdempotencyKey.NONE),
         single(headers, TTL)
-            .map(text -> TimeToLive.parseMillis("The header " + TTL, text, mostTtl))
+            .map(text -> TimeToLive.parseMillisOrKeep("The header " + TTL, text, mostTtl))
             .orElse(0L),
         single(headers, TIMEOUT)
             .map(text -> Timeout.parseMillis("The header " + TIMEOUT, text))

@@ -1,6 +1,7 @@
 package io.trefoil.api.http;
 
 import io.trefoil.core.model.HybridTimestamp;
+import io.trefoil.core.operation.Request;
 import io.trefoil.service.problem.ProblemException;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -50,6 +51,11 @@ public final class TimeToLive {
     return text.equals("never")
         ? 0
         : parseMillis(name + ", which may also be 'never',", text, most);
+  }
+
+  /// As [#parseMillis], but the text may also be `keep`, which is [Request#KEEP_TTL].
+  public static long parseMillisOrKeep(String name, String text, Duration most) {
+    return text.equals("keep") ? Request.KEEP_TTL : parseMillis(name, text, most);
   }
 
   private static long millisOrZero(String text) {

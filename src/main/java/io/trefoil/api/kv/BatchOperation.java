@@ -98,7 +98,12 @@ record BatchOperation(Request request) {
   /// @param options those of the whole batch
   /// @throws ProblemException naming the field that is wrong
   static BatchOperation parse(JsonObject json, RequestOptions options, LimitSettings limits) {
-    return parse(methodOf(json), json, options, limits);
+    BatchOperation operation = parse(methodOf(json), json, options, limits);
+    if (operation.request.ttlMillis() == Request.KEEP_TTL) {
+      throw ProblemException.badRequest(
+          "The field ttl cannot be 'keep' in a batch; send a transaction or a single PUT.");
+    }
+    return operation;
   }
 
   /// Reads an operation of a transaction, as [#parse] does.
@@ -184,7 +189,7 @@ record BatchOperation(Request request) {
     }
     return fields
         .optionalText(TTL)
-        .map(text -> TimeToLive.parseMillis("The field ttl", text, most))
+        .map(text -> TimeToLive.parseMillisOrKeep("The field ttl", text, most))
         .orElse(0L);
   }
 

@@ -20,6 +20,7 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Delete;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Put;
+import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.TrefoilSettings;
@@ -219,8 +220,26 @@ public class KeyValueRoute {
   }
 
   private Uni<Buffer> change(RoutingContext http, Request request) {
-    return execute(http, request)
+    return (request.ttlMillis() == Request.KEEP_TTL
+            ? transact(http, request)
+            : execute(http, request))
         .map(outcome -> new WriteAnswers(request).of(outcome, http.response()));
+  }
+
+  /// Executes a change as a transaction of one operation.
+  private Uni<Outcome> transact(RoutingContext http, Request change) {
+    if (change.ack() == Request.Ack.ALL) {
+      throw ProblemException.badRequest(
+          "A write that keeps the expiry is acknowledged by a quorum; leave out the header Trefoil-Ack.");
+    }
+    var alone = new OperationList(List.of(change));
+    return service
+        .transact(
+            Callers.of(http),
+            new Request(alone, change.ack(), 0, change.timeoutMillis())
+                .identifiedBy(change.idempotency(), change.sequence()))
+        .map(
+            whole -> whole instanceof Outcome.Transacted done ? done.outcomes().getFirst() : whole);
   }
 
   private Uni<Outcome> execute(RoutingContext http, Request request) {

@@ -88,11 +88,13 @@ public final class OperationList implements Operation.Transaction {
       case BuiltIn change when !change.condition().holdsFor(version) ->
           new ChangeResult.Refused(version);
       case Delete _ when current.isEmpty() -> NOTHING;
-      case BuiltIn change ->
-          write(
-              change.key(),
-              change.apply(current, request.expiresAtMillis(workspace.wallMillis())),
-              workspace);
+      case BuiltIn change -> {
+        long expiresAtMillis =
+            request.ttlMillis() == Request.KEEP_TTL
+                ? current.map(Record::expiresAtMillis).orElse(0L)
+                : request.expiresAtMillis(workspace.wallMillis());
+        yield write(change.key(), change.apply(current, expiresAtMillis), workspace);
+      }
       case Operation other ->
           throw new IllegalArgumentException("not allowed in a transaction: " + other);
     };

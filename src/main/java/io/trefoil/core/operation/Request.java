@@ -7,7 +7,7 @@ package io.trefoil.core.operation;
 /// @param idempotency 64-bit hash of the caller's name and the Idempotency-Key; 0 without one
 /// @param sequence the number of the request in the session that `idempotency` names; 0 without a
 ///   session
-/// @param ttlMillis how long after the request the value expires; 0 for never
+/// @param ttlMillis how long after the request the value expires; 0 for never, or [#KEEP_TTL]
 /// @param timeoutMillis the time for an answer of any kind, above 0
 /// @param namesCondition whether the client named the condition, or its method implies it. The two
 ///   are different requests for an Idempotency-Key
@@ -26,6 +26,10 @@ public record Request(
 
   /// The timeout of a request that names none.
   public static final long DEFAULT_TIMEOUT_MILLIS = 2_000;
+
+  /// As the time to live of a put: the new value expires when the old one would have. Only an
+  /// [OperationList] can do that. It runs at the coordinator, so this number is in no message.
+  public static final long KEEP_TTL = -1;
 
   /// The approximate size in a message of a request without its arguments, and also of one version
   /// in its condition.

@@ -58,7 +58,7 @@ final class Nodes {
   final RetryBudget budget;
   final ConnectionPool pool = new ConnectionPool(CONNECTIONS + CONNECTIONS_WITHOUT_QUORUM);
   final Optional<SSLContext> tls;
-  final Sessions sessions = new Sessions();
+  final Sessions sessions;
   final RequestObserver observer;
   final Credentials credentials;
   final InstantSource wallClock;
@@ -104,6 +104,7 @@ final class Nodes {
     this.current = all.get(0);
     this.credentials = credentials;
     this.wallClock = wallClock;
+    this.sessions = new Sessions(wallClock, System::nanoTime);
     this.tls = tls;
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.client.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Gives the writes of one client their Idempotency-Keys (docs/internals/protocols/registers.md,
@@ -16,14 +18,31 @@ import java.util.function.Function;
  *
  * <p>A key remembers only the last write of each session. So a write takes the lowest session in
  * which none of its keys has an open write. Most writes get the first one.
+ *
+ * <p>A process may be copied from a snapshot. If two copies sent the same Idempotency-Key, one
+ * write would be taken for a retry, and acknowledged without being done. So the sessions get new
+ * names after a second without writes, by the wall clock, which goes on while a snapshot rests.
+ * Copies that begin sooner still differ in their numbers, which count nanoseconds. At worst, one
+ * then supersedes a write of the other, whose outcome is reported as unknown.
  */
 final class Sessions {
-  /**
-   * It is not static, because a native executable could then have the same one in all its
-   * processes.
-   */
-  private final String prefix =
-      "trefoil-session:" + UUID.randomUUID().toString().replace("-", "").substring(0, 26);
+  private static final long MAX_PAUSE_MILLIS = 1_000;
+
+  /** Names are also replaced after a minute, so that copies share none for longer. */
+  private static final long MAX_AGE_NANOS = 60_000_000_000L;
+
+  private final InstantSource wallClock;
+  private final LongSupplier nanoTime;
+
+  /** Empty before the first write. */
+  @GuardedBy("this")
+  private String prefix = "";
+
+  @GuardedBy("this")
+  private long drawnNanos;
+
+  @GuardedBy("this")
+  private long lastWriteMillis;
 
   /** For each key with open writes, their sessions. */
   @GuardedBy("this")
@@ -32,10 +51,15 @@ final class Sessions {
   @GuardedBy("this")
   private long sequence;
 
+  Sessions(InstantSource wallClock, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.wallClock = wallClock;
+  }
+
   /** Runs a write of these keys, with all its retries, and passes it its Idempotency-Key. */
   <T> T run(Collection<String> keys, Function<String, T> write) {
     int session;
-    long number;
+    String name;
     synchronized (this) {
       BitSet taken = new BitSet();
       List<BitSet> ofKeys = new ArrayList<>();
@@ -45,13 +69,29 @@ final class Sessions {
       ofKeys.forEach(taken::or);
       session = taken.nextClearBit(0);
       ofKeys.forEach(each -> each.set(session));
-      number = ++sequence;
+      name = next(session);
     }
     try {
-      return write.apply(prefix + "." + session + ":" + number);
+      return write.apply(name);
     } finally {
       end(keys, session);
     }
+  }
+
+  @GuardedBy("this")
+  private String next(int session) {
+    long millis = wallClock.millis();
+    long nanos = nanoTime.getAsLong();
+    if (prefix.isEmpty()
+        || Math.abs(millis - lastWriteMillis) >= MAX_PAUSE_MILLIS
+        || Math.abs(nanos - drawnNanos) >= MAX_AGE_NANOS) {
+      prefix = "trefoil-session:" + UUID.randomUUID().toString().replace("-", "").substring(0, 26);
+      drawnNanos = nanos;
+      sequence = 0;
+    }
+    lastWriteMillis = millis;
+    sequence = Math.max(sequence + 1, nanos - drawnNanos);
+    return prefix + "." + session + ":" + sequence;
   }
 
   private synchronized void end(Collection<String> keys, int session) {

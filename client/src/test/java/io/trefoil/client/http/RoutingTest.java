@@ -11,6 +11,7 @@ import io.trefoil.client.StandIn.Reply;
 import io.trefoil.client.StandIns;
 import io.trefoil.client.Trefoil;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -147,7 +148,7 @@ class RoutingTest extends StandIns {
 
   @Test
   void onlyOpenWritesOfTheSameKeyNeedAnotherSession() {
-    Sessions sessions = new Sessions();
+    Sessions sessions = new Sessions(() -> Instant.EPOCH, () -> 0);
     Function<String, String> end = name -> name.substring(name.indexOf('.') + 1);
 
     List<String> during =
