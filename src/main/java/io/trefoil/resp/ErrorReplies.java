@@ -11,7 +11,7 @@ import io.trefoil.service.problem.ProblemKind;
 import org.jboss.logging.Logger;
 
 /// Turns failures into error replies. Some clients repeat a command after `TRYAGAIN`, so only one
-/// that has done nothing gets it. None repeats after `UNKNOWN`.
+/// that has done nothing gets it. None repeats after `UNKNOWN` or `NOTDONE`.
 public final class ErrorReplies {
 
   private static final Logger LOG = Logger.getLogger(ErrorReplies.class);
@@ -43,6 +43,19 @@ public final class ErrorReplies {
       case FORBIDDEN -> "NOPERM";
       default -> problem.kind().isTemporary() ? "TRYAGAIN" : "ERR";
     };
+  }
+
+  /// The same error for a pipeline in which another command may write. Its code must not make the
+  /// client send all of it again. go-redis does that if the first reply is `TRYAGAIN`, and redis-py
+  /// after `NOAUTH` at any place.
+  public static Reply.Failure besideWrite(Reply.Failure error, boolean isFirst) {
+    String text = error.text();
+    if (isFirst && text.startsWith("TRYAGAIN ")) {
+      return new Reply.Failure(text.replaceFirst("TRYAGAIN", "NOTDONE"));
+    }
+    return text.startsWith("NOAUTH ")
+        ? new Reply.Failure(text.replaceFirst("NOAUTH", "NOPERM"))
+        : error;
   }
 
   /// The failure of a command whose earlier steps may have written.

@@ -2,9 +2,13 @@ package io.trefoil.resp;
 
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.Operation;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.Reply;
+import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.redis.program.Program;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemKind;
@@ -13,8 +17,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Runs a command that has too many keys or bytes for a transaction as one command for each key.
-/// That is not atomic, but each key has its own timeout, so the command lasts for as long as it
-/// makes progress.
+/// Each key has its own timeout, so the command lasts for as long as it makes progress. A deletion
+/// is not atomic then. A read fails unless [ReadVersions] proves that it was, or the operator has
+/// waived that.
 public final class ManyKeys {
   private static final List<String> COMMANDS = List.of("DEL", "UNLINK", "EXISTS", "TOUCH", "MGET");
   private static final int KEYS_AT_ONCE = 64;
@@ -31,6 +36,9 @@ public final class ManyKeys {
   /// For MGET, the reply for each key. The other commands only count.
   private final Reply[] values;
 
+  /// Null if the command need not be atomic.
+  private final ReadVersions versions;
+
   private long count;
   private long bytes;
 
@@ -39,6 +47,8 @@ public final class ManyKeys {
     this.words = words;
     this.writes = Program.COMMANDS.find(words.getFirst()).orElseThrow().writes();
     this.values = new Reply[words.getFirst().is("MGET") ? words.size() - 1 : 0];
+    this.versions =
+        writes || session.settings().resp().keyByKeyReads() ? null : new ReadVersions(session);
     this.memory = session.memory().answers().open(session.client());
   }
 
@@ -80,6 +90,7 @@ public final class ManyKeys {
         .ignoreAsUni()
         .onFailure()
         .call(session.caller()::idle)
+        .call(() -> versions == null ? Uni.createFrom().voidItem() : versions.confirm())
         .<Reply>map(_ -> values.length == 0 ? Reply.of(count) : new Reply.Array(List.of(values)))
         .onFailure(_ -> writes)
         .transform(
@@ -89,21 +100,28 @@ public final class ManyKeys {
         .invoke(memory::close);
   }
 
-  private Uni<List<Reply.Encoded>> runPart(int index) {
+  private Uni<Bytes> runPart(int index) {
     return Uni.createFrom()
-        .deferred(
-            () ->
-                session.authenticated(
-                    () ->
-                        ProgramCall.neighbours(
-                            session, List.of(session.allow(part(words, index))))))
+        .deferred(() -> session.authenticated(() -> reply(session.allow(part(words, index)))))
         .onFailure(
             failure ->
                 ErrorReplies.is(failure, ProblemKind.OVERLOADED)
                     || ErrorReplies.is(failure, ProblemKind.TIMEOUT))
         .retry()
         .atMost(RETRIES)
-        .invoke(replies -> add(index, replies.getFirst().bytes()));
+        .invoke(reply -> add(index, reply));
+  }
+
+  private Uni<Bytes> reply(AllowedCommand part) {
+    if (versions == null) {
+      return ProgramCall.neighbours(session, List.of(part)).map(all -> all.getFirst().bytes());
+    }
+    return session
+        .execute(new Operation.Get(part.key(), Consistency.LINEARIZABLE))
+        .map(outcome -> ((Outcome.Found) outcome).record())
+        .invoke(record -> versions.add(part.words().getLast(), record))
+        .map(record -> Program.runAlone(part.words(), record))
+        .map(reply -> Bytes.of(ReplyEncoder.encode(reply, session.protocol())));
   }
 
   private synchronized void add(int index, Bytes reply) {

@@ -9,7 +9,6 @@ import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Request;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
 import io.trefoil.redis.KeyName;
@@ -44,10 +43,6 @@ public final class ProgramCall {
 
   /// The most work of a read on the event loop, beside two copies of its value.
   private static final long QUICK_WORK = 500_000;
-
-  /// What a transaction may take beyond the usual timeout, so that a large one can finish on busy
-  /// nodes.
-  private static final long MILLIS_PER_KEY = 10;
 
   private static final ProgramAnswer WRITTEN =
       new ProgramAnswer.Replies(
@@ -141,11 +136,9 @@ public final class ProgramCall {
             watched,
             new CallerKeys(session.caller()),
             areNeighbours);
-    Request request = session.request(transaction);
-    long millis = request.timeoutMillis() + MILLIS_PER_KEY * transaction.size();
     return session
         .keys()
-        .transactCommands(session.caller(), request.within(millis), words.size())
+        .transactCommands(session.caller(), session.request(transaction), words.size())
         .chain(this::ended);
   }
 

@@ -146,6 +146,8 @@ public final class RespTransaction {
         .ignoreAsUni()
         .onFailure()
         .invoke(() -> abort("its WATCH failed"))
+        .onCancellation()
+        .invoke(() -> abort("its WATCH failed"))
         .replaceWith(Reply.OK);
   }
 
@@ -170,12 +172,10 @@ public final class RespTransaction {
     if (pinnedNanos.isEmpty()) {
       pinnedNanos = OptionalLong.of(System.nanoTime());
     }
-    var request =
-        new Request(
-            new WatchedState.Pin(key),
-            Request.Ack.QUORUM,
-            ThreadLocalRandom.current().nextLong() | 1,
-            session.settings().resp().timeout().toMillis());
+    Request request =
+        session
+            .request(new WatchedState.Pin(key))
+            .identifiedBy(ThreadLocalRandom.current().nextLong() | 1, 0);
     return session
         .keys()
         .transactCommands(session.caller(), request, 1)

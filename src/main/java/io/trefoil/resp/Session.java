@@ -30,6 +30,7 @@ import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class Session {
   private final Caller.Origin origin;
   private final ScheduledExecutorService loop;
   private final Subscriptions subscriptions;
+  private final ReplyClock clock;
   private Consumer<Delivery> receiver;
 
   /// Null while the client may do nothing.
@@ -76,6 +78,7 @@ public final class Session {
     this.loop = loop;
     this.subscriptions = new Subscriptions(services.broker(), each -> receiver.accept(each));
     this.services = services;
+    this.clock = new ReplyClock(settings().resp().timeout());
     this.id = id;
     this.origin = new Caller.Origin(from, () -> "RESP " + command);
     reset();
@@ -103,14 +106,20 @@ public final class Session {
   }
 
   /// Runs the many operations of a command that runs alone. They go at the client's rate, and are
-  /// not refused by that limit ([Caller#inParts]).
+  /// not refused by that limit ([Caller#inParts]). Each has its own timeout.
   public <T> Uni<T> inParts(Uni<T> parts) {
     return Uni.createFrom()
         .voidItem()
         .invoke(() -> isInParts = true)
+        .invoke(clock::allowParts)
         .replaceWith(parts)
         .onTermination()
         .invoke(() -> isInParts = false);
+  }
+
+  /// The time that is left for the current command.
+  public ReplyClock clock() {
+    return clock;
   }
 
   /// Whether the client must authenticate before it may do anything.
@@ -336,6 +345,9 @@ public final class Session {
   /// Sends a command to all nodes, and gives the answers of those that have a Redis port.
   public Uni<List<List<Bytes>>> broadcast(List<Bytes> words) {
     requireServing();
+    if (clock.isLate()) {
+      throw ReplyClock.LATE;
+    }
     return keys()
         .broadcast(caller(), ProgramCodec.encode(words))
         .map(
@@ -397,11 +409,15 @@ public final class Session {
 
   /// Does work that is too long for an event loop; see [io.trefoil.service.Computations#run].
   public <T> Uni<T> compute(long heldBytes, Supplier<T> work) {
-    return services.computations().run(client(), heldBytes, settings().resp().timeout(), work);
+    var timeout = Duration.ofMillis(clock.timeoutMillis(false));
+    return services.computations().run(client(), heldBytes, timeout, work);
   }
 
-  /// An operation with the timeout of this port.
+  /// An operation with the time that is left for it.
+  ///
+  /// @throws ProblemException if there is none
   public Request request(Operation operation) {
-    return new Request(operation, Request.Ack.QUORUM, 0, settings().resp().timeout().toMillis());
+    long millis = clock.timeoutMillis(operation instanceof Operation.Transaction);
+    return new Request(operation, Request.Ack.QUORUM, 0, millis);
   }
 }

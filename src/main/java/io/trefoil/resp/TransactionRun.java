@@ -105,7 +105,8 @@ final class TransactionRun {
                 Uni.createFrom()
                     .<Reply>deferred(() -> ending.apply(answer))
                     .onFailure()
-                    .recoverWithItem(ErrorReplies::of))
+                    .recoverWithItem(
+                        error -> ErrorReplies.besideWrite(ErrorReplies.of(error), false)))
         .collect()
         .asList()
         .map(Reply.Array::new);

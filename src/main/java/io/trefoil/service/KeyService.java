@@ -175,15 +175,15 @@ public class KeyService {
   }
 
   /// Executes one operation that carries several Redis commands. Each command counts against the
-  /// caller's rate. Redis clients cannot name a timeout, so a slow node may take four times as
-  /// long.
+  /// caller's rate. Neither that limit nor a slow node takes longer than the request's timeout,
+  /// because a Redis client would then send the commands again.
   ///
   /// @param writes whether any of the commands may write, which needs the role `writer`
   public Uni<Outcome> executeCommands(
       Caller caller, Request request, int commands, boolean writes) {
     caller.require(
         Need.of(writes ? Role.WRITER : Role.READER, visible(caller, request.operation().key())));
-    return admit(caller, request, commands, true);
+    return admitCommands(caller, request, commands);
   }
 
   /// Executes a transaction of Redis commands, as [#executeCommands] does. The caller needs the
@@ -192,7 +192,7 @@ public class KeyService {
   public Uni<Outcome> transactCommands(Caller caller, Request request, int commands) {
     var transaction = (Operation.Transaction) request.operation();
     transaction.keys().forEach(key -> caller.require(Need.of(Role.READER, visible(caller, key))));
-    return admit(caller, request, Math.max(commands, transaction.size()), true);
+    return admitCommands(caller, request, Math.max(commands, transaction.size()));
   }
 
   /// Sends a request to all nodes, at the caller's rate. The caller's rights for its content must
@@ -229,16 +229,25 @@ public class KeyService {
     return admit(caller, request, 1, false);
   }
 
+  private Uni<Outcome> admitCommands(Caller caller, Request request, int count) {
+    return admit(new CallerSource(caller, false), request, count, request.timeoutMillis() / 2);
+  }
+
   private Uni<Outcome> admit(
       Caller caller, Request request, int count, boolean acceptsLongerTimeout) {
+    return admit(new CallerSource(caller, acceptsLongerTimeout), request, count, Long.MAX_VALUE);
+  }
+
+  private Uni<Outcome> admit(CallerSource source, Request request, int count, long maxDelayMillis) {
+    Caller caller = source.caller();
     requireOpen(caller);
-    var source = new CallerSource(caller, acceptsLongerTimeout);
     if (caller.isWarmUp()) {
       return send(caller, source, request, count);
     }
     return rates.await(
         caller,
         count,
+        maxDelayMillis,
         waited -> {
           source.delayMillis = waited;
           return waited < request.timeoutMillis()

@@ -63,20 +63,31 @@ final class RateLimit {
   ///
   /// @param then receives the delay in milliseconds
   <T> Uni<T> await(String client, int operations, LongFunction<Uni<T>> then) {
-    long wait = nanosPerOperation == 0 ? 0 : reserve(client, operations, System.nanoTime());
-    if (wait <= MAX_DELAY_MILLIS) {
+    return await(client, operations, Long.MAX_VALUE, then);
+  }
+
+  private <T> Uni<T> await(
+      String client, int operations, long maxMillis, LongFunction<Uni<T>> then) {
+    long most = Math.min(maxMillis, MAX_DELAY_MILLIS);
+    long wait = nanosPerOperation == 0 ? 0 : reserve(client, operations, System.nanoTime(), most);
+    if (wait <= most) {
       return wait == 0 ? then.apply(0) : after(wait).chain(() -> then.apply(wait));
     }
-    return after(MAX_DELAY_MILLIS / 2 + ThreadLocalRandom.current().nextLong(MAX_DELAY_MILLIS))
-        .replaceWith(refuse(client));
+    long pause = MAX_DELAY_MILLIS / 2 + ThreadLocalRandom.current().nextLong(MAX_DELAY_MILLIS);
+    return after(Math.min(pause, maxMillis)).replaceWith(refuse(client));
   }
 
   /// The same for a caller. A [part of a long request][Caller#inParts] waits however long it takes,
   /// and `then` receives 0, so that the delay does not use up the part's timeout. A request must
   /// keep no more than one [#burst] of parts waiting.
   <T> Uni<T> await(Caller caller, int operations, LongFunction<Uni<T>> then) {
+    return await(caller, operations, Long.MAX_VALUE, then);
+  }
+
+  /// The same, but neither the request nor its refusal is delayed by more than `maxMillis`.
+  <T> Uni<T> await(Caller caller, int operations, long maxMillis, LongFunction<Uni<T>> then) {
     if (!caller.isInParts || nanosPerOperation == 0) {
-      return await(caller.client(), operations, then);
+      return await(caller.client(), operations, maxMillis, then);
     }
     long wait = reserve(caller.client(), operations, System.nanoTime(), Long.MAX_VALUE);
     return wait == 0 ? then.apply(0) : after(wait).chain(() -> then.apply(0));

@@ -152,7 +152,7 @@ public final class ConnectionCommands {
       case "ID" -> Reply.of(session.id());
       case "GETNAME" -> Reply.of(session.name());
       case "INFO" -> describe(session);
-      case "SETINFO" -> checkLibrary(words.get(2), words.get(3));
+      case "SETINFO" -> setLibrary(session, words.get(2), words.get(3));
       default -> {
         session.name(name(words.get(2), "Client names"));
         yield Reply.OK;
@@ -172,11 +172,14 @@ public final class ConnectionCommands {
   }
 
   /// Nothing shows the library of a client, so it is not kept.
-  private static Reply checkLibrary(Bytes attribute, Bytes value) {
+  private static Reply setLibrary(Session session, Bytes attribute, Bytes value) {
     if (!attribute.is("LIB-NAME") && !attribute.is("LIB-VER")) {
       throw new CommandException("ERR Unrecognized option " + ErrorReplies.quoted(attribute));
     }
     name(value, attribute.text());
+    if (attribute.is("LIB-NAME")) {
+      session.clock().library(value.text());
+    }
     return Reply.OK;
   }
 

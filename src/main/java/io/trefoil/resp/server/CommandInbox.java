@@ -24,9 +24,12 @@ final class CommandInbox {
   private final Session session;
 
   /// Linked, because an array would keep its largest size.
-  private final Deque<ByteBuffer> pieces = new LinkedList<>();
+  private final Deque<Piece> pieces = new LinkedList<>();
+
+  private record Piece(ByteBuffer bytes, long arrivedNanos) {}
 
   private long bytes;
+  private long arrivedNanos;
 
   /// Null between commands.
   private CommandDecoder decoder;
@@ -35,9 +38,10 @@ final class CommandInbox {
     this.session = session;
   }
 
-  void add(byte[] piece) {
+  /// @param nanos when the piece reached this machine, by `System.nanoTime`
+  void add(byte[] piece, long nanos) {
     if (piece.length > 0) {
-      pieces.add(ByteBuffer.wrap(piece));
+      pieces.add(new Piece(ByteBuffer.wrap(piece), nanos));
       bytes += piece.length + PIECE_BYTES;
     }
   }
@@ -51,15 +55,25 @@ final class CommandInbox {
     return decoder != null;
   }
 
+  boolean isEmpty() {
+    return bytes == 0 && decoder == null;
+  }
+
+  /// When the end of the command arrived that [#next] has given last.
+  long arrivedNanos() {
+    return arrivedNanos;
+  }
+
   /// The next command; empty if it has not arrived whole.
   Optional<ReceivedCommand> next() throws FramingException {
     while (!pieces.isEmpty()) {
       if (decoder == null) {
         decoder = newDecoder();
       }
-      Optional<ReceivedCommand> command = decoder.read(pieces.getFirst());
-      if (!pieces.getFirst().hasRemaining()) {
-        bytes -= pieces.remove().capacity() + PIECE_BYTES;
+      Optional<ReceivedCommand> command = decoder.read(pieces.getFirst().bytes);
+      arrivedNanos = pieces.getFirst().arrivedNanos;
+      if (!pieces.getFirst().bytes.hasRemaining()) {
+        bytes -= pieces.remove().bytes.capacity() + PIECE_BYTES;
       }
       if (command.isPresent()) {
         decoder = null;

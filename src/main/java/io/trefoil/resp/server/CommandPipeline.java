@@ -1,18 +1,23 @@
 package io.trefoil.resp.server;
 
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.resp.AllowedCommand;
+import io.trefoil.resp.CommandEffect;
 import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.ProgramCall;
+import io.trefoil.resp.ReplyClock;
 import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.settings.RespSettings;
+import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -22,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,6 +39,8 @@ import java.util.function.Supplier;
 /// neighbours on different keys, if [Grouping] says so. In the order per key, one runs for each
 /// key. A command that runs alone may change the session, so nothing behind it is even read until
 /// it has ended.
+///
+/// Each reply is given when the [ReplyClock] says that it is due, even if its work has not ended.
 final class CommandPipeline {
 
   /// No more commands are taken while the open ones have so much memory: some hundred small ones.
@@ -42,8 +50,21 @@ final class CommandPipeline {
   /// fail too.
   private static final long GROUP_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /// A pipeline of so many bytes may have been cut into packets, so more of it may still come.
+  static final int PACKET_BYTES = 1 << 10;
+
+  private static final Reply LATE = ErrorReplies.of(ReplyClock.LATE);
+
   private static final class Entry {
     private final ReceivedCommand received;
+    private final CommandEffect effect;
+    private final long arrivedNanos;
+
+    /// Whether its client had all earlier replies when it sent this command.
+    private boolean isFirst;
+
+    /// Ends the work that is under way for it with a timeout; null if there is none.
+    private Runnable giveUp;
 
     /// Null until it is prepared.
     private CommandWork work;
@@ -53,8 +74,14 @@ final class CommandPipeline {
 
     private boolean isShared;
 
-    Entry(ReceivedCommand received) {
+    Entry(ReceivedCommand received, long arrivedNanos) {
       this.received = received;
+      this.effect = CommandEffect.of(received.words());
+      this.arrivedNanos = arrivedNanos;
+    }
+
+    boolean writes() {
+      return effect != CommandEffect.NONE;
     }
 
     AllowedCommand command() {
@@ -65,6 +92,8 @@ final class CommandPipeline {
   private final Session session;
   private final PortCommands table;
   private final Grouping grouping;
+  private final CommandInbox inbox;
+  private final ReplyClock clock;
   private final Executor loop;
   private final boolean isPerKey;
   private final Deque<Entry> open = new ArrayDeque<>(2);
@@ -78,6 +107,14 @@ final class CommandPipeline {
   /// would otherwise hold up all callers of a shared connection for its whole timeout.
   private Key lost;
 
+  /// The command whose time the clock shows.
+  private Entry timed;
+
+  // Of all that the client has sent since it last had all its replies.
+  private long sentBytes;
+  private boolean isBeginning;
+  private boolean hasWritten;
+
   private boolean isAloneRunning;
   private boolean wasReplyLarge;
   private boolean isClosed;
@@ -88,7 +125,10 @@ final class CommandPipeline {
   private long groupsFromNanos = System.nanoTime();
 
   /// @param loop runs a step on the connection's thread, and then lets the connection go on
-  CommandPipeline(Session session, PortCommands table, Grouping grouping, Executor loop) {
+  CommandPipeline(
+      Session session, PortCommands table, Grouping grouping, CommandInbox inbox, Executor loop) {
+    this.inbox = inbox;
+    this.clock = session.clock();
     this.grouping = grouping;
     this.session = session;
     this.table = table;
@@ -117,12 +157,31 @@ final class CommandPipeline {
     return replyBytes;
   }
 
-  void add(ReceivedCommand received) {
-    var entry = new Entry(received);
+  /// Notes bytes that are about to enter the inbox.
+  void arrived(int count) {
+    if (open.isEmpty() && inbox.isEmpty()) {
+      sentBytes = 0;
+      isBeginning = true;
+      hasWritten = false;
+      clock.pipelineBegins();
+    }
+    sentBytes += count;
+  }
+
+  void add(ReceivedCommand received, long arrivedNanos) {
+    var entry = new Entry(received, arrivedNanos);
+    entry.isFirst = isBeginning;
+    isBeginning = false;
     open.add(entry);
+    clock.received(entry.effect);
+    if (timed == null) {
+      time(entry);
+    }
     bytes += received.bytes();
     uncountedBytes += received.uncountedBytes();
     await(
+        entry,
+        false,
         () -> table.prepare(session, received),
         work -> {
           entry.work = work;
@@ -149,20 +208,67 @@ final class CommandPipeline {
     }
   }
 
-  /// From now on, commands on one key that have not begun fail at once. Hundreds may wait, and each
-  /// could otherwise take its whole timeout.
+  /// From now on, commands that have not begun fail at once. Hundreds may wait, and each could
+  /// otherwise take its whole timeout.
   ///
   /// @param why a temporary problem
   void refuseWaiting(ProblemException why) {
     refusal = why;
   }
 
+  /// How long the next reply may still take; [Long#MAX_VALUE] if no work is under way for it.
+  long millisUntilDue() {
+    return timed == null || timed.giveUp == null ? Long.MAX_VALUE : clock.millisUntilDue();
+  }
+
+  void giveUpIfOverdue() {
+    if (millisUntilDue() <= 0) {
+      timed.giveUp.run();
+    }
+  }
+
+  private void time(Entry oldest) {
+    timed = oldest;
+    long size = 1;
+    for (Bytes word : oldest.received.words()) {
+      size += word.length() + "$1\r\n\r\n".length();
+    }
+    clock.turnOf(oldest.arrivedNanos, inbox.bytes() / size);
+  }
+
+  /// Sets the clock to the oldest unanswered command. Those that are late are refused here in one
+  /// go, because a hundred thousand may wait, and their replies are due soon.
+  private void timeOldest() {
+    boolean isReported = false;
+    for (Entry entry : open) {
+      if (entry.reply == null) {
+        if (entry != timed) {
+          time(entry);
+        }
+        if (!running.isEmpty() || !(entry.work instanceof CommandWork.OnKey) || !clock.isLate()) {
+          return;
+        }
+        loop.execute(isReported ? () -> end(entry, LATE) : () -> fail(entry, ReplyClock.LATE));
+        isReported = true;
+      }
+    }
+  }
+
   /// Begins what may run now.
   void start() {
+    timeOldest();
     Entry first = open.peekFirst();
-    if (first != null && first.work instanceof CommandWork.Alone(var run) && !isAloneRunning) {
+    if (first != null
+        && first.reply == null
+        && first.work instanceof CommandWork.Alone(var run)
+        && !isAloneRunning) {
       isAloneRunning = true;
-      await(run, reply -> end(first, reply), failure -> fail(first, failure));
+      await(
+          first,
+          first.writes(),
+          refusal == null ? run : () -> Uni.createFrom().failure(refusal),
+          reply -> end(first, reply),
+          failure -> fail(first, failure));
       return;
     }
     for (Entry entry : open) {
@@ -235,6 +341,8 @@ final class CommandPipeline {
     lost = lost != null && session.lacksQuorum(lost) ? lost : null;
     ProblemException known = lost != null && session.lacksQuorum(key) ? noQuorum() : refusal;
     await(
+        group.getFirst(),
+        group.stream().anyMatch(Entry::writes),
         () ->
             known != null
                 ? Uni.createFrom().<List<Reply.Encoded>>failure(known)
@@ -303,15 +411,43 @@ final class CommandPipeline {
   }
 
   private void end(Entry entry, Reply reply) {
-    entry.reply = ReplyEncoder.encode(reply, session.protocol());
+    Reply safe = reply instanceof Reply.Failure error ? failure(entry, error) : reply;
+    hasWritten |= entry.writes() && !(reply instanceof Reply.Failure);
+    timed = timed == entry ? null : timed;
+    entry.reply = ReplyEncoder.encode(safe, session.protocol());
     entry.received.release();
     replyBytes += entry.reply.length;
     wasReplyLarge = entry.reply.length > 4 * WINDOW_BYTES;
     isAloneRunning = false;
   }
 
-  /// Work is never cancelled: a command on several keys ends even if its client has left.
-  private <T> void await(Supplier<Uni<T>> work, Consumer<T> then, Consumer<Throwable> otherwise) {
+  /// The error, with a code that does not make the client repeat other writes of its pipeline.
+  private Reply failure(Entry entry, Reply.Failure error) {
+    boolean isUnknown = error.text().startsWith("UNKNOWN ");
+    if (isUnknown || error.text().startsWith("TRYAGAIN ")) {
+      clock.failed();
+    }
+    hasWritten |= isUnknown;
+    return hasWritten || !session.isUnauthenticated() && mayWriteBeside(entry)
+        ? ErrorReplies.besideWrite(error, entry.isFirst)
+        : error;
+  }
+
+  private boolean mayWriteBeside(Entry entry) {
+    return !inbox.isEmpty()
+        || sentBytes >= PACKET_BYTES && (open.size() > 1 || !entry.isFirst)
+        || open.stream().anyMatch(other -> other != entry && other.reply == null && other.writes());
+  }
+
+  /// Work is cancelled only when its reply is due. It goes on if its client has left.
+  ///
+  /// @param writes whether it may change something
+  private <T> void await(
+      Entry entry,
+      boolean writes,
+      Supplier<Uni<T>> work,
+      Consumer<T> then,
+      Consumer<Throwable> otherwise) {
     Uni<T> begun;
     try {
       begun = work.get();
@@ -319,14 +455,31 @@ final class CommandPipeline {
       begun = Uni.createFrom().failure(refusal);
     }
     underWay++;
-    begun.subscribe().with(item -> resume(then, item), failure -> resume(otherwise, failure));
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Cancellable subscription =
+        begun.subscribe().with(result::complete, result::completeExceptionally);
+    entry.giveUp =
+        () -> {
+          entry.giveUp = null;
+          subscription.cancel();
+          var late = new Outcome.Reason.TimedOut();
+          result.completeExceptionally(
+              writes ? OutcomeProblems.unknown(late) : OutcomeProblems.readFailed(late));
+        };
+    var _ =
+        result.whenComplete(
+            (item, failure) ->
+                resume(
+                    entry,
+                    failure == null ? () -> then.accept(item) : () -> otherwise.accept(failure)));
   }
 
-  private <T> void resume(Consumer<T> step, T result) {
+  private void resume(Entry entry, Runnable step) {
     loop.execute(
         () -> {
           underWay--;
-          step.accept(result);
+          entry.giveUp = null;
+          step.run();
           if (isClosed) {
             close();
           }
@@ -339,6 +492,7 @@ final class CommandPipeline {
     if (underWay == 0) {
       open.forEach(entry -> entry.received.release());
       open.clear();
+      timed = null;
       session.endTransaction();
       session.subscriptions().clear();
     }

@@ -26,17 +26,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /// Moves the commands of one connection from its inbox through its pipeline to its outbox.
 ///
-/// While the node is behind, nothing more is read. While the client is behind with its replies,
-/// nothing more is begun, but reading goes on within a budget: many clients write a whole pipeline
-/// before they read.
+/// While the node is behind, it reads only a little ahead. While the client is behind with its
+/// replies, nothing more is begun, but reading goes on within a budget: many clients write a whole
+/// pipeline before they read.
 ///
-/// Clients repeat unanswered commands when a connection closes. So a connection that must end first
-/// answers all that is in its pipeline. Only one whose client does not read is dropped.
+/// Clients repeat a whole pipeline if the connection closes before its last reply. So the node
+/// leaves a client only when it has answered all that has arrived. Only one that does not read is
+/// dropped.
 ///
 /// A Redis client looks for another node only when its connection closes. So the connection ends
 /// when the node has been unable to serve for a while (decision 0085). No error announces that: a
@@ -64,6 +66,13 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   /// A subscriber that has left so many bytes unread is disconnected at its next message.
   private static final int MAX_UNREAD_BYTES = 4 << 20;
 
+  /// So much is read ahead, to know when commands have arrived and where their pipeline ends.
+  private static final int READ_AHEAD_BYTES = 1 << 20;
+
+  /// How long a stopping node keeps the socket of a client that may still be sending. Bytes that
+  /// arrive at a closed socket reset the connection, which destroys the replies on their way.
+  private static final long LINGER_MILLIS = 1_000;
+
   private final Channel channel;
   private final ContextInternal context;
   private final Session session;
@@ -72,7 +81,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private final ReplyOutbox outbox;
   private final HeldMemory ahead = new HeldMemory();
   private final HeldMemory unread = new HeldMemory();
-  private final CompletableFuture<Void> answered = new CompletableFuture<>();
+  private final CompletableFuture<Void> closable = new CompletableFuture<>();
 
   private enum Phase {
     OPEN,
@@ -97,11 +106,26 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   private boolean hasInputEnded;
 
+  /// Whether the connection ends as soon as it is idle.
+  private boolean isLeaving;
+
+  private boolean wasQuiet;
+  private boolean isOutputShut;
+
+  /// When the last bytes reached this machine, by `System.nanoTime`. Once reading has paused, that
+  /// is unknown, so the time stays as it was until the inbox is empty.
+  private long arrivedNanos = System.nanoTime();
+
+  private boolean hasPaused;
+
   /// Whether the client has left, and commands of it are still running; and the timer that ends
   /// them.
   private boolean isOrphan;
 
   private Future<?> orphanEnd;
+
+  /// Null unless a reply may become due.
+  private ScheduledFuture<?> replyTimer;
 
   private boolean isMoving;
   private boolean hasWork;
@@ -118,7 +142,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     this.context = context;
     this.session = session;
     this.inbox = new CommandInbox(session);
-    this.pipeline = new CommandPipeline(session, table, grouping, this::step);
+    this.pipeline = new CommandPipeline(session, table, grouping, inbox, this::step);
     this.outbox = new ReplyOutbox(channel);
     session.onMessage(delivery -> later(() -> deliver(delivery)));
   }
@@ -149,10 +173,19 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /// Takes no more commands. The result ends when the others are answered. For any thread.
+  /// Ends the connection as soon as all that has arrived is answered. The result ends when the
+  /// socket may be closed. For any thread.
   CompletableFuture<Void> stop() {
-    later(() -> end(null));
-    return answered;
+    later(
+        () -> {
+          isLeaving = true;
+          wasQuiet = isIdle() && System.nanoTime() - arrivedNanos > LINGER_MILLIS * 1_000_000;
+        });
+    return closable;
+  }
+
+  private boolean isIdle() {
+    return pipeline.isEmpty() && inbox.isEmpty();
   }
 
   /// Notes one more second in which the node could not serve. For any thread.
@@ -176,9 +209,20 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext handler, Object message) {
     ByteBuf piece = (ByteBuf) message;
     if (phase == Phase.OPEN) {
-      inbox.add(ByteBufUtil.getBytes(piece));
+      hasPaused &= !inbox.isEmpty();
+      arrivedNanos = hasPaused ? arrivedNanos : System.nanoTime();
+      pipeline.arrived(piece.readableBytes());
+      inbox.add(ByteBufUtil.getBytes(piece), arrivedNanos);
     }
     piece.release();
+    if (inbox.bytes() >= CommandPipeline.PACKET_BYTES) {
+      step(this::limitInbox);
+    }
+  }
+
+  /// Small pieces wait until here, so that the first reply is given with a view of what follows.
+  @Override
+  public void channelReadComplete(ChannelHandlerContext handler) {
     step(this::limitInbox);
   }
 
@@ -243,7 +287,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     outbox.clear();
     ahead.close();
     unread.close();
-    answered.complete(null);
+    closable.complete(null);
   }
 
   private void later(Runnable change) {
@@ -288,6 +332,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
         decode();
         pipeline.start();
       }
+      watchReply();
       if (!hasWork) {
         send();
       } else if (round >= (session.isUnauthenticated() ? MAX_UNAUTHENTICATED_ROUNDS : MAX_ROUNDS)) {
@@ -298,11 +343,34 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     if (channel.isActive()) {
       count();
       watchTime();
-      channel
-          .config()
-          .setAutoRead(
-              !hasInputEnded
-                  && (inbox.bytes() == 0 || !channel.isWritable() && !session.isUnauthenticated()));
+      boolean reads = !hasInputEnded && (inbox.bytes() == 0 || readsAhead());
+      hasPaused |= !reads;
+      channel.config().setAutoRead(reads);
+    }
+  }
+
+  private boolean readsAhead() {
+    Budget budget = session.memory().requests();
+    return !session.isUnauthenticated()
+        && (!channel.isWritable()
+            || inbox.bytes() < READ_AHEAD_BYTES && budget.used() < budget.capacity() / 4);
+  }
+
+  /// One timer serves all commands, so a quick one costs none.
+  private void watchReply() {
+    long millis = pipeline.millisUntilDue();
+    if (millis != Long.MAX_VALUE
+        && (replyTimer == null || replyTimer.getDelay(TimeUnit.MILLISECONDS) > millis + 1)) {
+      if (replyTimer != null) {
+        replyTimer.cancel(false);
+      }
+      replyTimer =
+          after(
+              millis,
+              () -> {
+                replyTimer = null;
+                pipeline.giveUpIfOverdue();
+              });
     }
   }
 
@@ -310,15 +378,14 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     try {
       while (phase == Phase.OPEN && pipeline.hasRoom()) {
         if (isTimeToLeave()) {
+          isLeaving = true;
           pipeline.refuseWaiting(
               new ProblemException(
                   Problem.of(ProblemKind.NOT_READY, outageReason + " Nothing was done.")));
-          end(null);
-          return;
         }
         Optional<ReceivedCommand> next = session.hasQuit() ? Optional.empty() : inbox.next();
         if (next.isEmpty()) {
-          if (hasInputEnded || session.hasQuit()) {
+          if (hasInputEnded || session.hasQuit() || isLeaving && isIdle()) {
             end(null);
           }
           return;
@@ -331,7 +398,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
           step(next.get()::release);
           return;
         }
-        pipeline.add(next.get());
+        pipeline.add(next.get(), inbox.arrivedNanos());
       }
     } catch (FramingException malformed) {
       end("ERR " + malformed.getMessage());
@@ -341,11 +408,10 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   /// Some libraries reconnect without telling the application. They would send the rest of a
   /// transaction without its MULTI or WATCH, so an open transaction gets more time.
   private boolean isTimeToLeave() {
-    if (outageSeconds < LEAVE_SECONDS || inbox.hasHalfCommand()) {
+    if (isLeaving || outageSeconds < LEAVE_SECONDS || inbox.hasHalfCommand()) {
       return false;
     }
-    return outageSeconds >= FORCED_LEAVE_SECONDS
-        || pipeline.isEmpty() && inbox.bytes() == 0 && !session.hasTransaction();
+    return outageSeconds >= FORCED_LEAVE_SECONDS || isIdle() && !session.hasTransaction();
   }
 
   private void send() {
@@ -383,10 +449,11 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
                         if (channel instanceof DuplexChannel socket) {
                           socket.shutdownOutput();
                         }
-                        answered.complete(null);
+                        isOutputShut = true;
+                        after(wasQuiet ? 0 : LINGER_MILLIS, () -> closable.complete(null));
                       }));
     }
-    if (hasInputEnded && answered.isDone()) {
+    if (hasInputEnded && isOutputShut) {
       drop();
     }
   }
@@ -452,7 +519,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private Future<?> after(long millis, Runnable change) {
+  private ScheduledFuture<?> after(long millis, Runnable change) {
     return channel.eventLoop().schedule(() -> step(change), millis, TimeUnit.MILLISECONDS);
   }
 

@@ -17,8 +17,9 @@ public interface RespSettings {
   @WithDefault("program")
   Order order();
 
-  /// The time for one operation on a key, or for one page of a listing. An overloaded node may take
-  /// four times as long for an operation.
+  /// The time for one operation on a key, or for one page of a listing. A command, or a pipeline
+  /// that writes, is answered within 1.3 times as long. Clients must wait longer than that, or they
+  /// send it again.
   @Bounds(min = "10ms", max = "60s")
   @WithDefault("2s")
   Duration timeout();
@@ -27,6 +28,11 @@ public interface RespSettings {
   /// clients, including locks and their fencing counters.
   @WithDefault("false")
   boolean flushAll();
+
+  /// Whether MGET, EXISTS and TOUCH may read key by key if they are too large for a transaction.
+  /// They are not atomic then, which is enough for a cache.
+  @WithDefault("false")
+  boolean keyByKeyReads();
 
   /// The values of [#order].
   enum Order {

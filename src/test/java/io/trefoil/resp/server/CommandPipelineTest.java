@@ -120,8 +120,7 @@ class CommandPipelineTest extends TestPort {
   @Test
   void onlyTheFirstKeyWithoutAQuorumIsWaitedFor() throws IOException {
     node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
-    start()
-        .expect("GET lost1; INCR lost2; INCR a", "-TRYAGAIN *; -TRYAGAIN Too few replicas *; :1");
+    start().expect("GET lost1; INCR lost2; INCR a", "-NOTDONE *; -TRYAGAIN Too few replicas *; :1");
     assertEquals("Get lost1, Call a", operations());
   }
 
@@ -129,7 +128,7 @@ class CommandPipelineTest extends TestPort {
   @Test
   void afterAnOutageAKeyWithoutAQuorumIsWaitedForAgain() throws IOException {
     node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
-    start().expect("GET a; INCR lost", "-TRYAGAIN *; :1");
+    start().expect("GET a; INCR lost", "-NOTDONE *; :1");
   }
 
   /// A busy machine only makes it take longer.

@@ -32,7 +32,7 @@ class CommandsInPartsTest extends TestPort {
   @ParameterizedTest
   @ValueSource(strings = {"DEL", "UNLINK", "EXISTS", "MGET"})
   void aCommandOnManyKeysOutlastsRepeatedRefusals(String name) throws IOException {
-    RawResp client = start("limits.operations-per-second=200");
+    RawResp client = start("limits.operations-per-second=200", "resp.key-by-key-reads=true");
     client.expect("EXISTS " + keys(1_000), ":0");
     String reply = client.ask(name + " " + keys(1_001));
     assertFalse(reply.startsWith("-"), reply);

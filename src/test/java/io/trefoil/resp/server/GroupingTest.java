@@ -51,7 +51,7 @@ class GroupingTest extends TestPort {
   @Test
   void afterAGroupThatDidNothingOnlyTheGuiltyCommandFails() throws IOException {
     List.of(NOT_DONE, NOT_DONE).forEach(node::next);
-    start().expect(FOUR, "-TRYAGAIN *; :1; :1; :1");
+    start().expect(FOUR, "-NOTDONE *; :1; :1; :1");
     assertEquals("ProgramTransaction a, " + ONE_BY_ONE, operations());
   }
 

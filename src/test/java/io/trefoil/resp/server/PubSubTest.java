@@ -100,13 +100,13 @@ class PubSubTest extends TestPort {
     String many = IntStream.range(0, 5_000).mapToObj(i -> " " + i).collect(Collectors.joining());
     client.expect(
         "PSUBSCRIBE" + many + "; PSUBSCRIBE a",
-        "-TRYAGAIN *subscription-memory*; [psubscribe, a, :1]");
+        "-NOTDONE *subscription-memory*; [psubscribe, a, :1]");
   }
 
   @Test
   void aNodeThatIsNotReadyConfirmsNoSubscription() throws IOException {
     node.show(new Readiness(false, "The node is isolated.", Map.of()));
-    start().expect("SUBSCRIBE c; PUBLISH c 1", "-TRYAGAIN The node is isolated*; -TRYAGAIN *");
+    start().expect("SUBSCRIBE c; PUBLISH c 1", "-NOTDONE The node is isolated*; -TRYAGAIN *");
   }
 
   @Test

@@ -109,7 +109,7 @@ class RespTransactionTest extends TestPort {
   @Test
   void aTransactionDoesNotRunWithoutItsWatch() throws IOException {
     node.next(NOT_DONE);
-    start().expect("WATCH a; MULTI; INCR a; EXEC; GET a", "-TRYAGAIN *; -EXECABORT *; nil");
+    start().expect("WATCH a; MULTI; INCR a; EXEC; GET a", "-NOTDONE *; -EXECABORT *; nil");
   }
 
   @Test

@@ -19,7 +19,7 @@ class SizeLimitsTest extends TestPort {
 
   @Test
   void thousandsOfKeysGetTheRepliesOfRedis() throws IOException {
-    RawResp client = start();
+    RawResp client = start("resp.key-by-key-reads=true");
     client.expect("SET k0 first; SET k1499 last; HSET k7 f 1", "+OK; +OK; :1");
 
     client.expect("MGET" + MANY, "*first*nil*last*");

@@ -47,7 +47,7 @@ abstract class TestPort {
   ///
   /// @param settings such as `resp.order=per-key`
   RawResp start(String... settings) throws IOException {
-    Map<String, String> changed = new HashMap<>();
+    Map<String, String> changed = new HashMap<>(Map.of("trefoil.resp.timeout", WaitLimit.DEADLINE));
     for (String each : settings) {
       changed.put("trefoil." + each.split("=")[0], each.split("=")[1]);
     }
