@@ -6,8 +6,9 @@ import java.time.Duration;
 /// The time that is left for the oldest unanswered command of a connection.
 ///
 /// A client whose timeout ends sends its whole pipeline again, also the writes that were done. So
-/// the reply is due after 1.3 times `trefoil.resp.timeout`. By default that is 2.6 s, and go-redis
-/// waits for 3 s.
+/// the reply is due after 1.1 times `trefoil.resp.timeout`. By default that is 2.2 s. go-redis
+/// waits for 3 s, and a busy event loop needs the difference to read the command and to send the
+/// reply.
 ///
 /// go-redis has one timeout for all replies of a pipeline, so the time counts from the arrival of
 /// the command. It counts only from the command's turn, and a pipeline may be of any length, if the
@@ -20,14 +21,18 @@ public final class ReplyClock {
           "The pipeline took longer than trefoil.resp.timeout. This command was not run.");
 
   // In percent of the timeout: until when operations begin, when they end, and when the reply is
-  // given without them. The first is above 100, so that a pipeline goes on after one timeout.
-  private static final int LAST_BEGIN = 110;
-  private static final int LAST_END = 125;
-  private static final int REPLY_DUE = 130;
+  // given without them.
+  private static final int LAST_BEGIN = 85;
+  private static final int LAST_END = 100;
+  private static final int REPLY_DUE = 110;
 
   /// The time that is set aside for refusing each command that waits. A node that has just started
   /// needs that much on a busy machine.
   private static final int REFUSAL_MICROS = 50;
+
+  /// The most that one operation gets in a pipeline, in percent, so that the others can go on if
+  /// its key has no quorum.
+  private static final int MAX_SHARE = 75;
 
   private final long timeoutMillis;
   private boolean isGoRedis;
@@ -37,6 +42,7 @@ public final class ReplyClock {
   private boolean hasCounted;
   private boolean hasCountedBeforeLast;
   private boolean hasFailed;
+  private long commands;
 
   // Of the oldest command. The times are those of `System.nanoTime`.
   private long arrivedNanos;
@@ -58,11 +64,13 @@ public final class ReplyClock {
   public void pipelineBegins() {
     hasCounted = false;
     hasFailed = false;
+    commands = 0;
   }
 
   /// Notes the next command of the pipeline. A client without a name may only overwrite for as long
   /// as it takes, because that is how `redis-cli --pipe` loads data.
   public void received(CommandEffect effect) {
+    commands++;
     hasCountedBeforeLast = hasCounted;
     hasCounted |= isGoRedis ? effect != CommandEffect.NONE : effect == CommandEffect.COUNTS;
   }
@@ -101,7 +109,8 @@ public final class ReplyClock {
     if (isLate()) {
       throw LATE;
     }
-    return Math.clamp(millisUntil(LAST_END), 1, isTransaction ? Long.MAX_VALUE : timeoutMillis);
+    int share = isTransaction || commands < 2 || !countsFromArrival() ? LAST_END : MAX_SHARE;
+    return Math.clamp(millisUntil(LAST_END), 1, timeoutMillis * share / 100);
   }
 
   /// How long the reply may still take; not positive if it is overdue.
@@ -109,9 +118,12 @@ public final class ReplyClock {
     return millisUntil(REPLY_DUE);
   }
 
+  private boolean countsFromArrival() {
+    return (hasCounted || hasFailed) && !waitsForEachReply;
+  }
+
   private long millisUntil(int percent) {
-    long since =
-        (hasCounted || hasFailed) && !waitsForEachReply ? arrivedNanos - reserveNanos : turnNanos;
+    long since = countsFromArrival() ? arrivedNanos - reserveNanos : turnNanos;
     long used = isUnlimited ? 0 : (System.nanoTime() - since) / 1_000_000;
     return timeoutMillis * percent / 100 - used;
   }

@@ -18,7 +18,7 @@ public interface RespSettings {
   Order order();
 
   /// The time for one operation on a key, or for one page of a listing. A command, or a pipeline
-  /// that writes, is answered within 1.3 times as long. Clients must wait longer than that, or they
+  /// that writes, is answered within 1.1 times as long. Clients must wait longer than that, or they
   /// send it again.
   @Bounds(min = "10ms", max = "60s")
   @WithDefault("2s")
