@@ -34,7 +34,7 @@ final class UnknownFields {
 
   private final Map<String, List<Field>> byPath = new LinkedHashMap<>();
   private final List<Gone> removed = new ArrayList<>();
-  private final Map<JsonNode, String> added = new IdentityHashMap<>();
+  private final IdentityHashMap<JsonNode, String> added = new IdentityHashMap<>();
 
   /** Stored elements of lists: those that were found again, and the paths of those in doubt. */
   private final Set<JsonNode> placed = new HashSet<>();
