@@ -16,6 +16,7 @@ import java.time.Duration;
 public final class ReplyClock {
 
   /// The failure of a command that has no time left to begin.
+  @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace, and never changes.
   public static final ProblemException LATE =
       ProblemException.overloaded(
           "The pipeline took longer than trefoil.resp.timeout. This command was not run.");

@@ -178,10 +178,17 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   CompletableFuture<Void> stop() {
     later(
         () -> {
-          isLeaving = true;
+          leave("This node is stopping.");
           wasQuiet = isIdle() && System.nanoTime() - arrivedNanos > LINGER_MILLIS * 1_000_000;
         });
     return closable;
+  }
+
+  /// The node would refuse the waiting commands too, but a rate limit could make that take minutes.
+  private void leave(String reason) {
+    isLeaving = true;
+    pipeline.refuseWaiting(
+        new ProblemException(Problem.of(ProblemKind.NOT_READY, reason + " Nothing was done.")));
   }
 
   private boolean isIdle() {
@@ -378,10 +385,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     try {
       while (phase == Phase.OPEN && pipeline.hasRoom()) {
         if (isTimeToLeave()) {
-          isLeaving = true;
-          pipeline.refuseWaiting(
-              new ProblemException(
-                  Problem.of(ProblemKind.NOT_READY, outageReason + " Nothing was done.")));
+          leave(outageReason);
         }
         Optional<ReceivedCommand> next = session.hasQuit() ? Optional.empty() : inbox.next();
         if (next.isEmpty()) {

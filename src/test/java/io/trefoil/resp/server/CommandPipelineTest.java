@@ -150,8 +150,10 @@ class CommandPipelineTest extends TestPort {
     var stopped = port.endConnections();
     assertEquals(RawResp.CLOSED, idle.read());
     assertFalse(stopped.isDone());
+    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
     node.gate.complete(null);
-    assertEquals(List.of(":1", ":1", RawResp.CLOSED), busy.read(3));
+    String refused = "-TRYAGAIN This node is stopping. Nothing was done.";
+    assertEquals(List.of(":1", refused, RawResp.CLOSED), busy.read(3));
     stopped.join();
   }
 
