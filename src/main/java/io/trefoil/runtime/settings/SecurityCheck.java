@@ -200,6 +200,12 @@ final class SecurityCheck {
         !config.getOptionalValue(early, Boolean.class).orElse(true),
         early,
         "must be true. Otherwise the node would not notice that the provider withdraws a key");
+    String prefix = "trefoil.security.role-prefix";
+    refuseIf(
+        config.getConfigValue(prefix).getRawValue() == null,
+        prefix,
+        "must be set, such as to 'trefoil-'. Otherwise every member of a group named 'operator' could"
+            + " administer this store. If that is intended, set it to the empty text");
   }
 
   private Optional<String> text(String key) {

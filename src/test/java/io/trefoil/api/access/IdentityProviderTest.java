@@ -249,6 +249,7 @@ class IdentityProviderTest extends ApiTest {
       Map<String, String> settings = new HashMap<>(new FakeNode().getConfigOverrides());
       settings.put("trefoil.security.tokens", "src/test/resources/guest.tokens");
       settings.put("quarkus.oidc.tenant-enabled", "true");
+      settings.put("trefoil.security.role-prefix", "");
       settings.put("quarkus.oidc.token.audience", "trefoil");
       settings.put("quarkus.oidc.token.issuer", "provider");
       settings.put("quarkus.oidc.token.required-claims.team", "shop");

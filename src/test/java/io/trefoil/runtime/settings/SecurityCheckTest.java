@@ -45,6 +45,7 @@ class SecurityCheckTest {
         PROVIDER
             + "quarkus.oidc.token.audience=a quarkus.oidc.jwks.resolve-early=false | withdraws",
         PROVIDER + "quarkus.oidc.token.audience=a quarkus.oidc.token.issuer=any | issuer must name",
+        PROVIDER + "quarkus.oidc.token.audience=a | role-prefix must be set",
         "quarkus.oidc.token.required-claim.azp=shop | check its spelling",
         "quarkus.oidc.auth-server-url=https://a | would be ignored",
         "quarkus.oidc.second.auth-server-url=https://a | a node has one identity provider"
@@ -64,6 +65,7 @@ class SecurityCheckTest {
     checked(
         PROVIDER
             + "quarkus.oidc.token.audience=a quarkus.oidc.auth-server-url=https://a"
+            + " trefoil.security.role-prefix="
             + " quarkus.oidc.tls.tls-configuration-name=login"
             + " quarkus.tls.login.trust-store.pem.certs=a");
   }
