@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /// The folder of one node, used by one process at a time:
 ///
@@ -36,6 +37,8 @@ public final class DataDirectory implements AutoCloseable {
   /// 84df5d27 opens. Later formats have the number of their cluster version.
   private static final int FIRST_FORMAT = 9;
 
+  private static final Logger LOG = Logger.getLogger(DataDirectory.class);
+
   private static final String PREFIX = "trefoil ";
 
   /// Entries that an unused folder may have: what file systems put into the root of a volume, and
@@ -57,7 +60,9 @@ public final class DataDirectory implements AutoCloseable {
   /// @throws UnusableDirectoryException if the folder cannot be written, is in use, holds other
   ///   files or has another format
   public static DataDirectory open(Path path) throws UnusableDirectoryException {
-    return checked(new DataDirectory(path, lock(path)));
+    DataDirectory directory = checked(new DataDirectory(path, lock(path)));
+    directory.shutOthersOut();
+    return directory;
   }
 
   /// Opens a folder that a node has used, for reading. Nothing in it is changed.
@@ -83,6 +88,18 @@ public final class DataDirectory implements AutoCloseable {
     } catch (UnusableDirectoryException unusable) {
       directory.close();
       throw unusable;
+    }
+  }
+
+  /// Lets only the owner into the folders with keys and values. The directory itself keeps its
+  /// mode, because the root of a volume often belongs to another user.
+  public void shutOthersOut() {
+    for (Path folder : List.of(databaseFolder(), repairFolder(), setAsideFolder())) {
+      try {
+        OwnerOnly.restrict(folder);
+      } catch (IOException failure) {
+        LOG.warnf("The mode of %s cannot be set to 0700: %s", folder, FileErrors.reason(failure));
+      }
     }
   }
 
@@ -124,7 +141,7 @@ public final class DataDirectory implements AutoCloseable {
   ///
   /// @return its new place
   public Path setAside(Path database) throws IOException {
-    Path place = Folders.unusedIn(Files.createDirectories(setAsideFolder()));
+    Path place = Folders.unusedIn(Files.createDirectories(setAsideFolder(), OwnerOnly.FOLDER));
     Folders.move(database, place);
     return place;
   }

@@ -19,4 +19,15 @@ class DataDirectoryTest {
           "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)));
     }
   }
+
+  @Test
+  void aStartShutsOthersOutOfAnExistingStore(@TempDir Path folder) throws IOException {
+    DataDirectory.open(folder).close();
+    Path store = Files.createDirectory(folder.resolve("store"));
+    Files.setPosixFilePermissions(store, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    DataDirectory.open(folder).close();
+
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(store)));
+  }
 }

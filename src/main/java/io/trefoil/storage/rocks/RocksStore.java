@@ -106,6 +106,7 @@ public final class RocksStore implements Store {
     this.log = new ChangeLogTable(database, codecs);
     this.mark = new DamageMark(directory);
     this.reclaimer = new SpaceReclaimer(database);
+    directory.shutOthersOut();
     this.manifest = new ManifestChecksum(directory.databaseFolder());
     this.verifier = new TableVerifier(database);
     this.hasSetAside = Files.exists(directory.setAsideFolder());

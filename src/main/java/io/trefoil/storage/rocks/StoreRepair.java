@@ -3,6 +3,7 @@ package io.trefoil.storage.rocks;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.files.Folders;
+import io.trefoil.files.OwnerOnly;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.StoreCodecs;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class StoreRepair {
 
   /// Moves the database away together with its watermark, which says nothing about the next one.
   private static void moveDatabase(DataDirectory directory, Path target) throws IOException {
-    Path database = Files.createDirectories(directory.databaseFolder());
+    Path database = Files.createDirectories(directory.databaseFolder(), OwnerOnly.FOLDER);
     if (Files.exists(directory.watermarkFile())) {
       Folders.move(directory.watermarkFile(), watermarkIn(database, directory));
     }

@@ -44,6 +44,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -309,6 +310,12 @@ class RocksStoreTest extends StoreContract {
     assertTrue(
         refusal.getMessage().contains("has format " + format + ", which this release cannot read"),
         refusal.getMessage());
+  }
+
+  @Test
+  void onlyItsOwnerCanOpenANewStore() throws IOException {
+    var mode = Files.getPosixFilePermissions(folder.resolve("one/store"));
+    assertEquals("rwx------", PosixFilePermissions.toString(mode));
   }
 
   /// Release 84df5d27 opens only format 9.
