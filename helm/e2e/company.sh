@@ -40,6 +40,9 @@ END
   await_access refused allowed
   h rollback "$release" --timeout "$timeout" >/dev/null
   await_access allowed refused
+  # Its token stays revoked, and it has a new one.
+  k delete pod shop >/dev/null
+  start_shop
   use_shop bob
   check_client
 

@@ -87,23 +87,33 @@ class ChartSecretsTest {
   }
 
   @Test
-  void accessIsWhatTheRevisionSaysAndAClientKeepsItsToken() {
+  void accessIsWhatTheRevisionSaysButNoRevokedTokenReturns() {
     apply(SHOP);
     String token = entry("client-shop", "TREFOIL_TOKEN");
     assertEquals(token, entry("client-shop", "QUARKUS_TREFOIL_TOKEN"));
     assertEquals(Optional.of("writer:$(a)/,reader"), rolesOf(token));
 
-    apply(
+    apply("access: {clients: {shop: [reader]}}");
+    assertEquals(Optional.of("reader"), rolesOf(token));
+
+    String till =
         "access: {withoutToken: [writer], tokens: ['till reader %s']}"
-            .formatted(TokenTable.hash("t")));
+            .formatted(TokenTable.hash("t"));
+    apply(till);
     assertEquals(
         List.of(Optional.empty(), Optional.of("reader")), List.of(rolesOf(token), rolesOf("t")));
     assertTrue(tokens().withoutToken().isPresent());
 
     apply(SHOP);
-    assertTrue(rolesOf(token).isPresent());
+    assertEquals(Optional.empty(), rolesOf(token));
+    assertTrue(rolesOf(entry("client-shop", "QUARKUS_TREFOIL_TOKEN")).isPresent());
     assertEquals(Optional.empty(), rolesOf("t"));
     assertEquals(Optional.empty(), tokens().withoutToken());
+
+    apply(till);
+    assertEquals(Optional.empty(), rolesOf("t"));
+    assertTrue(tokens().withoutToken().isPresent());
+    assertTrue(captured.out().contains("was revoked, and stays so"), captured.out());
   }
 
   @Test
@@ -142,7 +152,7 @@ class ChartSecretsTest {
   @Test
   void aJobThatCannotDoItsWorkFailsAndSaysWhy() {
     isRoleBound = false;
-    assertFails("answered GET of the Secret birch-trefoil-peers with 403: forbidden");
+    assertFails("answered GET of the Secret birch-trefoil-tokens with 403: forbidden");
     isRoleBound = true;
     give("peers", "other", "key");
     assertFails("the Secret birch-trefoil-peers exists, but has no entry keys");

@@ -14,14 +14,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil chart-secrets`: the job that the Helm chart runs before each installation, upgrade and
-/// rollback (decision 0105). It never replaces a key or token, and writes only what has changed.
+/// rollback (decision 0105). It writes only what has changed, and replaces a token only if it was
+/// revoked.
+///
+/// A token is revoked when its line leaves the token file. Its hash is then kept beside the file,
+/// so that no earlier revision brings it back. The job cannot simply empty the Secret of a client
+/// that was removed, because its Role names only the present clients.
 ///
 /// The plan is a JSON object with these fields:
 /// - `metadata`: the labels and annotations of new Secrets.
@@ -34,6 +43,9 @@ import picocli.CommandLine.Parameters;
     hidden = true,
     header = "Create the missing Secrets of a Helm release, and write its token file.")
 public final class ChartSecretsCommand extends Subcommand {
+
+  private static final String TOKENS = "tokens";
+  private static final String REVOKED = "revoked";
 
   @Parameters(paramLabel = "PLAN", description = "The Secrets, as the chart describes them.")
   private String planText;
@@ -53,11 +65,15 @@ public final class ChartSecretsCommand extends Subcommand {
 
   private KubernetesSecrets secrets;
   private JsonNode plan;
+  private final Set<String> revoked = new TreeSet<>();
 
   @Override
   protected void run() throws IOException {
     plan = new ObjectMapper().readTree(planText);
     secrets = new KubernetesSecrets(server == null ? serverOfThisPod() : server, account);
+    Optional<ObjectNode> tokenFile =
+        plan.optional("tokenFile").flatMap(file -> secrets.find(file.path("name").asText()));
+    entry(tokenFile, REVOKED).lines().forEach(revoked::add);
     List<String> lines = new ArrayList<>();
     for (JsonNode wanted : plan.path("generated")) {
       String value = generate(wanted);
@@ -67,7 +83,7 @@ public final class ChartSecretsCommand extends Subcommand {
     }
     if (plan.has("tokenFile")) {
       plan.at("/tokenFile/lines").forEach(line -> lines.add(line.asText()));
-      writeTokenFile(plan.at("/tokenFile/name").asText(), lines);
+      writeTokenFile(plan.at("/tokenFile/name").asText(), tokenFile, lines);
     }
   }
 
@@ -86,10 +102,18 @@ public final class ChartSecretsCommand extends Subcommand {
     String name = wanted.path("name").asText();
     String original = wanted.at("/entries/0").asText();
     Optional<ObjectNode> found = secrets.find(name);
+    String present = entry(found, original);
+    boolean isRevoked = revoked.contains(TokenTable.hash(present.strip()));
+    if (isRevoked) {
+      console.print(
+          "The token in the Secret "
+              + name
+              + " was revoked, so it is replaced. Restart its application.");
+    }
     String value =
-        found
-            .map(secret -> decode(secret.path("data").path(original).asText()))
-            .orElseGet(() -> wanted.path("prefix").asText() + TokenTable.newSecret());
+        found.isEmpty() || isRevoked
+            ? wanted.path("prefix").asText() + TokenTable.newSecret()
+            : present;
     if (value.isBlank()) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
@@ -104,7 +128,7 @@ public final class ChartSecretsCommand extends Subcommand {
     return value.strip();
   }
 
-  private void writeTokenFile(String name, List<String> lines) {
+  private void writeTokenFile(String name, Optional<ObjectNode> found, List<String> lines) {
     try {
       TokenTable.parse(lines);
     } catch (IllegalArgumentException error) {
@@ -112,8 +136,37 @@ public final class ChartSecretsCommand extends Subcommand {
           ExitCode.REFUSED,
           "the values under access give a wrong token file: " + error.getMessage());
     }
-    String file = String.join("\n", lines) + "\n";
-    write(name, secrets.find(name), JsonNodeFactory.instance.objectNode().put("tokens", file));
+    var file = new StringBuilder();
+    for (String line : lines) {
+      if (Collections.disjoint(hashesOf(List.of(line)), revoked)) {
+        file.append(line).append('\n');
+      } else {
+        console.print("This token was revoked, and stays so. Make a new one in its place: " + line);
+      }
+    }
+    Set<String> kept = hashesOf(lines);
+    hashesOf(entry(found, TOKENS).lines().toList()).stream()
+        .filter(hash -> !kept.contains(hash))
+        .forEach(revoked::add);
+    ObjectNode entries = JsonNodeFactory.instance.objectNode().put(TOKENS, file.toString());
+    write(
+        name,
+        found,
+        revoked.isEmpty() ? entries : entries.put(REVOKED, String.join("\n", revoked) + "\n"));
+  }
+
+  /// Wrong lines are no reason to fail, because somebody may have edited the file that is replaced.
+  private static Set<String> hashesOf(List<String> lines) {
+    return lines.stream()
+        .map(TokenTable::fieldsOf)
+        .filter(fields -> fields.length == 3 && !fields[2].equals(TokenTable.NO_TOKEN))
+        .map(fields -> fields[2])
+        .collect(Collectors.toSet());
+  }
+
+  /// Empty text if there is no such Secret or entry.
+  private static String entry(Optional<ObjectNode> secret, String key) {
+    return secret.map(found -> decode(found.path("data").path(key).asText())).orElse("");
   }
 
   /// Sets these entries of a Secret, and keeps all else.

@@ -78,11 +78,8 @@ record TokenFile(Path path) {
   }
 
   private static boolean isOf(String line, String name, String hash) {
-    String[] fields = line.strip().split("\\s+");
-    return !name.startsWith("#")
-        && fields.length == 3
-        && fields[0].equals(name)
-        && fields[2].startsWith(hash);
+    String[] fields = TokenTable.fieldsOf(line);
+    return fields.length == 3 && fields[0].equals(name) && fields[2].startsWith(hash);
   }
 
   private String text() {

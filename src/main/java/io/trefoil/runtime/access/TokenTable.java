@@ -24,7 +24,8 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
   /// No tokens.
   public static final TokenTable EMPTY = new TokenTable(Map.of(), Optional.empty());
 
-  private static final String NO_TOKEN = "-";
+  /// What a line has in place of the hash if it is for clients without a token.
+  public static final String NO_TOKEN = "-";
 
   private static final String HASH = "[0-9a-f]{64}";
 
@@ -38,10 +39,10 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
   public static TokenTable parse(List<String> lines) {
     Map<String, ClientRights> byHash = new LinkedHashMap<>();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
-      if (!line.isEmpty() && !line.startsWith("#")) {
+      String[] fields = fieldsOf(lines.get(i));
+      if (fields.length > 0) {
         try {
-          add(line, byHash);
+          add(fields, byHash);
         } catch (IllegalArgumentException error) {
           throw new IllegalArgumentException("line " + (i + 1) + ": " + error.getMessage(), error);
         }
@@ -51,8 +52,14 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
     return new TokenTable(Map.copyOf(byHash), Optional.ofNullable(withoutToken));
   }
 
-  private static void add(String line, Map<String, ClientRights> byHash) {
-    String[] fields = line.split("\\s+");
+  /// The words of a line; none for a comment. A byte order mark is dropped in any line, because
+  /// files may have been joined.
+  public static String[] fieldsOf(String line) {
+    String text = line.replace("\uFEFF", "").strip();
+    return text.isEmpty() || text.startsWith("#") ? new String[0] : text.split("\\s+");
+  }
+
+  private static void add(String[] fields, Map<String, ClientRights> byHash) {
     if (fields.length != 3 || !(fields[2].matches(HASH) || fields[2].equals(NO_TOKEN))) {
       throw new IllegalArgumentException(
           "it must have a name, roles and a SHA-256 hash; 'trefoil token' writes such lines");

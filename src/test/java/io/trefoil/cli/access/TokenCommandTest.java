@@ -37,6 +37,19 @@ class TokenCommandTest {
   }
 
   @Test
+  void aByteOrderMarkHidesNoTokenFromRevocation() throws IOException {
+    String first = make("shop", "--role", "writer");
+    String second = make("shop", "--role", "reader");
+    Path file = folder.resolve("tokens");
+    Files.writeString(file, "\uFEFF" + Files.readString(file));
+    assertEquals("shop", table().find(first).orElseThrow().name());
+
+    assertEquals(0, captured.run("token", "revoke", "shop", "--file=" + file), captured.err());
+
+    assertEquals(List.of(), valid(first, second));
+  }
+
+  @Test
   void tokensAreListedAndRevokedByNameOrHash() throws IOException {
     String first = make("shop", "--role", "writer:orders/");
     String second = make("shop", "--role", "reader");
