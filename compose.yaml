@@ -19,6 +19,8 @@ x-node: &node
     TREFOIL_CLUSTER_SEEDS: node-1:7400,node-2:7400,node-3:7400
     TREFOIL_MEMORY: 512M
     TREFOIL_SECURITY: open
+    # Keeps web pages out, whose names may lead to this machine.
+    TREFOIL_SECURITY_HOST_NAMES: localhost
   healthcheck:
     test: [CMD, trefoil, cluster]
     interval: 30s

@@ -191,6 +191,9 @@ extraContainers: []
 
 service:
   type: ClusterIP
+  # -- Allows the types NodePort and LoadBalancer without `tls.existingSecret`. Tokens then travel in plain text, unless
+  # TLS ends at the load balancer.
+  allowPlainText: false
   port: 8080
   # -- Port on each machine, only with type NodePort or LoadBalancer. null: Kubernetes chooses it.
   nodePort: null

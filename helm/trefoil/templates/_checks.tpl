@@ -62,6 +62,9 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
+{{- if and (ne .Values.service.type "ClusterIP") (not .Values.tls.existingSecret) (not .Values.service.allowPlainText) -}}
+{{- fail (printf "service.type is %s, but the pods have no TLS, so tokens would travel in plain text: set tls.existingSecret, or service.allowPlainText=true." .Values.service.type) -}}
+{{- end -}}
 {{- if and .Values.service.nodePort (eq .Values.service.type "ClusterIP") -}}
 {{- fail (printf "service.nodePort is %d, but service.type is ClusterIP: use NodePort or LoadBalancer." (int .Values.service.nodePort)) -}}
 {{- end -}}

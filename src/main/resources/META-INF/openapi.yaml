@@ -712,6 +712,7 @@ paths:
                     epoch: 1
                     clockOffsetMs: 0
                     release: 0.1.0
+                    tokensFingerprint: 0
                     load:
                       seconds: 6.25
                       served: 5200
@@ -1550,6 +1551,7 @@ components:
             epoch: 7
             clockOffsetMs: null
             release: 0.1.0
+            tokensFingerprint: 0
             load: null
     NoSuchMember:
       description: No member has this name.
@@ -2291,7 +2293,7 @@ components:
       description: One node.
       type: object
       required: [name, id, status, state, http, peer, zone, machine, protocolVersion, replicas, keys, bytes,
-        diskUsePercent, epoch, clockOffsetMs, release, load]
+        diskUsePercent, epoch, clockOffsetMs, release, tokensFingerprint, load]
       properties:
         name: {type: string, description: The operator's name for it.}
         id: {type: string, description: 'Its identity, which dies with its data directory.'}
@@ -2332,6 +2334,9 @@ components:
             reported it in the last minute.
           type: [integer, 'null']
           format: int64
+        tokensFingerprint:
+          description: That of its token file; 0 without one; null if it has not reported it lately.
+          type: [integer, 'null']
         load:
           description: |
             The requests that entered at this member in the last few seconds, and what its process uses.

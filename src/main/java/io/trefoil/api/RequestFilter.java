@@ -5,6 +5,7 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.trefoil.api.access.AllowedSites;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.cluster.ClusterResource;
+import io.trefoil.api.http.AllowedHosts;
 import io.trefoil.api.http.BrowserPolicy;
 import io.trefoil.api.http.HttpDate;
 import io.trefoil.api.http.KeyEncoding;
@@ -71,6 +72,7 @@ public class RequestFilter {
   private final RootPage rootPage;
   private final UnreadAnswers unreadAnswers;
   private final Authenticator tokens;
+  private final AllowedHosts hosts;
   private final ScrapeLimit scrapes;
   private final OptionalInt healthPort;
 
@@ -95,6 +97,7 @@ public class RequestFilter {
     this.tokens = tokens;
     this.unreadAnswers = unreadAnswers;
     this.sites = new AllowedSites(config.cors());
+    this.hosts = new AllowedHosts(settings.security(), sites::include);
     this.headers = new AnswerHeaders(node, settings.idempotencyTime(), sites);
     this.rootPage = new RootPage(node);
     this.isCorsEnabled = config.cors().enabled();
@@ -167,7 +170,7 @@ public class RequestFilter {
       checkCluster(http.request().getHeader(RequestOptions.CLUSTER));
       checkTarget(target, http.request().uri());
       if (!tokens.isNeeded()) {
-        RequestCheck.checkHost(http.request(), tokens.isLocal(), sites::include);
+        hosts.check(http.request());
       }
       if (!sites.sent(http.request())) {
         RequestCheck.checkOrigin(http.request(), isCorsEnabled);

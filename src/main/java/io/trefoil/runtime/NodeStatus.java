@@ -30,6 +30,7 @@ public class NodeStatus {
   private volatile long clockSkewMillis;
   private volatile Optional<RestoreState> restoreState = Optional.empty();
   private volatile long epoch;
+  private volatile int tokens;
   private volatile boolean bound;
   private volatile boolean survivesFailure;
   private volatile boolean isPathBlocked;
@@ -57,6 +58,16 @@ public class NodeStatus {
   /// The node's identity; [NodeId#NONE] until its data directory has been read.
   NodeId id() {
     return id;
+  }
+
+  /// The fingerprint of the token file in force.
+  public int tokens() {
+    return tokens;
+  }
+
+  /// Records that another token file is in force.
+  public void setTokens(int fingerprint) {
+    tokens = fingerprint;
   }
 
   /// The operator's name for the node; empty until the settings have been read.

@@ -7,6 +7,7 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.HiddenKeys;
+import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.Role;
@@ -14,7 +15,6 @@ import io.trefoil.runtime.access.TokenTable;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.LiveSetting;
 import io.trefoil.runtime.settings.TrefoilSettings;
-import io.trefoil.runtime.settings.TrefoilSettings.Mode;
 import io.trefoil.service.problem.TokenProblems;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
@@ -56,7 +56,6 @@ public final class Authenticator {
   private final String warmUpToken = UUID.randomUUID().toString();
   private final Optional<Path> file;
   private final boolean hasProvider;
-  private final boolean isOpen;
   private final AccessLog log;
   private final IdentityProvider provider;
   private volatile LiveSetting<TokenTable> table = LiveSetting.of(TokenTable.EMPTY);
@@ -65,16 +64,20 @@ public final class Authenticator {
   Authenticator(TrefoilSettings settings, AccessLog log, IdentityProvider provider) {
     this.provider = provider;
     this.log = log;
-    this.isOpen = settings.security().mode() == Mode.OPEN;
     this.hasProvider =
         ConfigProvider.getConfig().getValue("quarkus.oidc.tenant-enabled", Boolean.class);
     this.file = settings.security().tokens().map(Path::of);
   }
 
-  void start(@Observes StartupEvent event, Vertx vertx) {
+  void start(@Observes StartupEvent event, Vertx vertx, NodeStatus status) {
+    Function<List<String>, TokenTable> parser =
+        lines -> {
+          TokenTable read = TokenTable.parse(lines);
+          status.setTokens(read.fingerprint());
+          return read;
+        };
     try {
-      file.ifPresent(
-          path -> table = LiveSetting.ofFile("trefoil.security.tokens", path, TokenTable::parse));
+      file.ifPresent(path -> table = LiveSetting.ofFile("trefoil.security.tokens", path, parser));
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }
@@ -180,10 +183,5 @@ public final class Authenticator {
   /// Whether the node has an identity provider.
   public boolean hasProvider() {
     return hasProvider;
-  }
-
-  /// Whether the node serves only its own machine: it cannot authenticate other clients.
-  public boolean isLocal() {
-    return !isNeeded() && !isOpen;
   }
 }

@@ -53,6 +53,7 @@ record Chart(List<HasMetadata> manifests) {
       extraContainers: [{name: beside, image: busybox}]
       service:
         type: NodePort
+        allowPlainText: true
         port: 80
         nodePort: 30080
         annotations: {a: b}

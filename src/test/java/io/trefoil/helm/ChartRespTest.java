@@ -30,7 +30,7 @@ class ChartRespTest {
         Chart.of(
             """
             resp: {enabled: true, port: 7000, nodePort: 30379}
-            service: {type: NodePort}
+            service: {type: NodePort, allowPlainText: true}
             networkPolicy: {clients: [{ipBlock: {cidr: 10.0.0.0/8}}]}
             """);
     var offered = chart.one(Service.class, NAME).getSpec().getPorts().getLast();

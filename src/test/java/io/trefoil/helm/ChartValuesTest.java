@@ -41,6 +41,7 @@ class ChartValuesTest {
       strings = {
         "replicas: 100",
         "replicas: 5\ncluster: {seeds: 5}",
+        "service: {type: LoadBalancer}\ntls: {existingSecret: own}",
         "allowFewerThanThree: true\nreplicas: 2\ncluster: {seeds: 2}",
         "cluster: {name: oak, externalSeeds: ['10.0.0.1:7400', 'alder.example:7400',"
             + " '[fd00::1]:7400']}\npeerEncryption: {existingSecret: oak}\n"
@@ -68,6 +69,8 @@ class ChartValuesTest {
         "replicas: 2                                    | the replication factor is 3: use 3 or more",
         "replicas: 1                                    | or set allowFewerThanThree=true",
         "cluster: {seeds: 5}                            | there must be at least as many pods",
+        "service: {type: LoadBalancer}                  | tokens would travel in plain text",
+        "service: {type: NodePort}                      | tokens would travel in plain text",
         "cluster: {seeds: 0}                            | /cluster/seeds",
         "peerEncryption: {keys: hush}                          | peerEncryption",
         "peerEncryption: {existingSecret: Not A Name}          | /peerEncryption/existingSecret",

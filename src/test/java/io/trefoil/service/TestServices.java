@@ -7,6 +7,7 @@ import io.trefoil.resp.SessionServices;
 import io.trefoil.resp.channel.Broker;
 import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.runtime.NodeFacade;
+import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.settings.TrefoilSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
@@ -41,7 +42,7 @@ public final class TestServices {
     var tokens =
         new Authenticator(
             settings, log, new IdentityProvider(null, settings, ConfigProvider.getConfig()));
-    tokens.start(null, vertx);
+    tokens.start(null, vertx, new NodeStatus());
     var broker = new Broker(memory);
     return new SessionServices(
         new KeyService(node, vertx, memory, settings),

@@ -156,6 +156,7 @@ public final class RandomMessages {
             new BlockedPeer(values.node(), IpProtocol.TCP),
             new BlockedPeer(values.node(), IpProtocol.UDP)),
         true,
+        values.maybe(() -> values.size(0)),
         Optional.of(
             new NodeTraffic(
                 55_000,

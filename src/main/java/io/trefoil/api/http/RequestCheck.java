@@ -8,10 +8,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.net.HostAndPort;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// Checks of the request's head that protect the store from attacks by way of proxies and browsers.
 public final class RequestCheck {
@@ -25,12 +22,6 @@ public final class RequestCheck {
 
   private static final List<HttpMethod> BODILESS_METHODS =
       List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.DELETE, HttpMethod.OPTIONS);
-
-  /// localhost, an IP address, or a name for use inside a machine or a network, such as
-  /// `host.docker.internal`; perhaps with a port. No site can choose such a name.
-  private static final Pattern PLAIN_HOST =
-      Pattern.compile(
-          "([0-9.]++|[a-zA-Z0-9_-]++|[a-zA-Z0-9_.-]+\\.internal|\\[[0-9a-fA-F:.]+\\])(:[0-9]+)?");
 
   private RequestCheck() {}
 
@@ -74,33 +65,6 @@ public final class RequestCheck {
     return length == null ? "0" : length;
   }
 
-  /// Refuses pages of other sites on a node without tokens. A site can have its own name resolve to
-  /// the user's machine. Its page then counts as one of this node. So such a node serves browsers
-  /// only under a name that no site can have, or under that of an allowed site.
-  ///
-  /// A page can hide that it runs in a browser, but it cannot hide the host and port of its
-  /// request. So a node that serves only its own machine applies the same check to every request
-  /// that names the node's port. A request from a proxy on this machine names the proxy's port.
-  ///
-  /// @param isLocal whether the node serves only its own machine
-  /// @param isAllowed whether an origin is one of the allowed sites
-  /// @throws ProblemException if it must be refused
-  public static void checkHost(
-      HttpServerRequest request, boolean isLocal, Predicate<String> isAllowed) {
-    String host = hostOf(request);
-    if (!isPlainHost(host)
-        && (isBrowser(request.headers()) || isLocal && hasPortOfNode(request))
-        && !isAllowed.test("https://" + host)
-        && !isAllowed.test("http://" + host)) {
-      throw new ProblemException(
-          Problem.of(
-              ProblemKind.CROSS_SITE,
-              ("A node without tokens can be asked as localhost or by its IP address. To allow the"
-                      + " name '%s', set quarkus.http.cors.enabled and quarkus.http.cors.origins.")
-                  .formatted(host)));
-    }
-  }
-
   /// Refuses changes by pages of other sites. Without this check, any page that a user visits could
   /// write to a store on the user's own machine. Reads need no check: browsers do not show their
   /// answers to other sites.
@@ -127,7 +91,7 @@ public final class RequestCheck {
 
   /// The host that the client asked, with the port if it named one; null without one. HTTP/2 has no
   /// header for it.
-  private static String hostOf(HttpServerRequest request) {
+  static String hostOf(HttpServerRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     return host == null && request.authority() != null ? request.authority().toString() : host;
   }
@@ -136,17 +100,6 @@ public final class RequestCheck {
   public static boolean isBrowser(MultiMap headers) {
     String agent = headers.get(HttpHeaders.USER_AGENT);
     return headers.contains(HttpHeaders.ORIGIN) || agent != null && agent.startsWith("Mozilla/");
-  }
-
-  private static boolean hasPortOfNode(HttpServerRequest request) {
-    HostAndPort asked = request.authority();
-    int usual = request.isSSL() ? 443 : 80;
-    return asked != null
-        && (asked.port() < 0 ? usual : asked.port()) == request.localAddress().port();
-  }
-
-  private static boolean isPlainHost(String host) {
-    return host == null || PLAIN_HOST.matcher(host).matches();
   }
 
   /// Browsers send Sec-Fetch-Site. Old ones send only Origin, which is compared with Host.

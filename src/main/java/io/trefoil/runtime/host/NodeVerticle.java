@@ -200,6 +200,7 @@ public final class NodeVerticle extends AbstractVerticle {
             transport,
             services.meters(),
             services.status().traffic(),
+            services.status()::tokens,
             configuration.memory().total());
     NodeListener listener = new NodeListeners(listeners(metrics));
     Consumer<String> onFailure = reason -> failOrRepair(store, reason);

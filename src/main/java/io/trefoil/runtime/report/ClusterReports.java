@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /// Connects the parts of this package to a node, and answers what people ask about the cluster.
@@ -52,6 +53,7 @@ public final class ClusterReports implements NodeListener {
   private static final long UPDATE_NANOS = 1_000_000_000;
 
   private final Node node;
+  private final IntSupplier tokens;
   private final ReportExchange exchange;
   private final PathChecker paths;
   private final BlockedPeerReporter blockedPeers;
@@ -75,6 +77,7 @@ public final class ClusterReports implements NodeListener {
   /// microseconds, so that they are above those of its earlier runs.
   ///
   /// @param meters the node's metrics
+  /// @param tokens gives the fingerprint of the node's token file
   /// @param memoryBytes the total of the node's memory plan
   public ClusterReports(
       Node node,
@@ -82,8 +85,10 @@ public final class ClusterReports implements NodeListener {
       PeerStreams streams,
       MeterRegistry meters,
       TrafficMeter traffic,
+      IntSupplier tokens,
       long memoryBytes) {
     this.node = node;
+    this.tokens = tokens;
     paths = new PathChecker(node.id(), network, streams, new SecureRandom());
     blockedPeers = new BlockedPeerReporter(meters, node.membership()::claimOf);
     meter =
@@ -202,6 +207,7 @@ public final class ClusterReports implements NodeListener {
             member -> exchange.isSilent(member, now))
         .blocked(member -> exchange.blockedAt(member, now))
         .damaged(member -> exchange.isDamaged(member, now))
+        .tokens(member -> exchange.tokensOf(member, now))
         .busiest(trafficView().busiest())
         .confirmed(node.maps().isConfirmed())
         .sinceForced(forcedNanos.map(nanos -> Duration.ofNanos(now.nanos() - nanos)))
@@ -254,6 +260,7 @@ public final class ClusterReports implements NodeListener {
       List<BlockedPeer> blocked = paths.blocked();
       exchange.setOwnBlocked(blocked);
       exchange.setOwnDamaged(!node.registers().damaged().isEmpty());
+      exchange.setOwnTokens(tokens.getAsInt());
       blockedPeers.update(blocked);
     }
   }

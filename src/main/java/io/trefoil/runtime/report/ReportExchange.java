@@ -69,6 +69,7 @@ final class ReportExchange {
   private Map<NodeId, Source> sources = new HashMap<>();
   private List<BlockedPeer> ownBlocked = List.of();
   private boolean isOwnDamaged;
+  private Optional<Integer> ownTokens = Optional.empty();
   private long roundNanos = Long.MIN_VALUE / 2;
   private long roundInterval;
   private long clockOffsetMillis;
@@ -82,6 +83,7 @@ final class ReportExchange {
     Optional<NodeTraffic> traffic = Optional.empty();
     List<BlockedPeer> blocked = List.of();
     boolean isDamaged;
+    Optional<Integer> tokens = Optional.empty();
 
     /// Since when this node has been asking, round after round, without an answer.
     OptionalLong askedNanos = OptionalLong.empty();
@@ -149,6 +151,11 @@ final class ReportExchange {
   /// Sets whether this node reports damaged replicas.
   void setOwnDamaged(boolean isDamaged) {
     isOwnDamaged = isDamaged;
+  }
+
+  /// Sets the fingerprint of this node's token file.
+  void setOwnTokens(int fingerprint) {
+    ownTokens = Optional.of(fingerprint);
   }
 
   /// Follows membership and the clock, and asks each new process for its release.
@@ -236,6 +243,11 @@ final class ReportExchange {
   /// Whether another member has lately reported damaged replicas.
   boolean isDamaged(NodeId member, Now now) {
     return lately(member, now).filter(source -> source.isDamaged).isPresent();
+  }
+
+  /// The fingerprint of a member's token file, if it has told it lately.
+  Optional<Integer> tokensOf(NodeId member, Now now) {
+    return member.equals(self) ? ownTokens : lately(member, now).flatMap(source -> source.tokens);
   }
 
   /// The traffic of this node at the last round, and of the members that have told it lately, by
@@ -354,6 +366,7 @@ final class ReportExchange {
             ownLoad.apply(now.nanos()),
             ownBlocked.stream().limit(BlockedPeer.MAX_REPORTED).toList(),
             isOwnDamaged,
+            ownTokens,
             until > Math.max(0, wanted.from()) ? Optional.of(ownTraffic.get()) : Optional.empty()));
   }
 
@@ -369,6 +382,7 @@ final class ReportExchange {
     source.load = Optional.of(report.load());
     source.blocked = report.blocked();
     source.isDamaged = report.isDamaged();
+    source.tokens = report.tokens();
     source.traffic = report.traffic().or(() -> source.traffic);
     source.release = Optional.of(report.release());
     source.clockOffsetMillis = report.clockOffsetMillis();

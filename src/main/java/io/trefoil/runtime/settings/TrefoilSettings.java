@@ -255,8 +255,14 @@ public interface TrefoilSettings {
     ClientAuth clientCertificates();
 
     /// With an identity provider, only its roles that begin with this text count, without it: with
-    /// `trefoil-`, the role `trefoil-operator` gives admin commands, and `operator` does not.
+    /// `trefoil-`, the role `trefoil-operator` gives admin commands, and `operator` does not. A
+    /// node with a provider needs this setting. It may be empty, so that all roles count.
     Optional<String> rolePrefix();
+
+    /// Further names under which a node without tokens may be asked, such as that of a proxy, with
+    /// commas between them. With this setting an `open` node, too, refuses all other names that a
+    /// web site could have.
+    Optional<List<String>> hostNames();
   }
 
   /// TLS for clients.

@@ -184,6 +184,8 @@ public record ClusterView(
   /// @param epoch its latest known map epoch; 0 if it had none
   /// @param clockOffsetMs its wall clock minus that of most of its peers; empty while unknown
   /// @param release the release of its program; empty while unknown
+  /// @param tokensFingerprint that of its token file, as `trefoil token list` prints it; 0 without
+  ///   one; empty if it has not reported it lately
   /// @param load its requests, CPU and memory; empty if it has not reported them lately
   @JsonPropertyOrder({"name", "id", "status", "state"})
   public record Member(
@@ -203,6 +205,7 @@ public record ClusterView(
       long epoch,
       Optional<Long> clockOffsetMs,
       Optional<String> release,
+      Optional<Integer> tokensFingerprint,
       Optional<MemberLoad> load) {
 
     /// The state as the API shows it: in lower case, or `unknown`.

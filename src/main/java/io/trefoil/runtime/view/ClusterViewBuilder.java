@@ -52,6 +52,7 @@ public final class ClusterViewBuilder {
   private Function<NodeId, List<BlockedPeer>> blockedAt = _ -> List.of();
   private Predicate<NodeId> isDamaged = _ -> false;
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
+  private Function<NodeId, Optional<Integer>> tokens = _ -> Optional.empty();
   private boolean isClone;
   private boolean hasSoleSeed;
   private boolean isConfirmed = true;
@@ -127,6 +128,12 @@ public final class ClusterViewBuilder {
   /// Adds which members have reported damaged replicas.
   public ClusterViewBuilder damaged(Predicate<NodeId> isDamaged) {
     this.isDamaged = isDamaged;
+    return this;
+  }
+
+  /// Adds the fingerprints of the token files that members have reported.
+  public ClusterViewBuilder tokens(Function<NodeId, Optional<Integer>> fingerprints) {
+    tokens = fingerprints;
     return this;
   }
 
@@ -332,6 +339,7 @@ public final class ClusterViewBuilder {
         metadata.epoch(),
         offset,
         releases.apply(id),
+        tokens.apply(id),
         loads.apply(id));
   }
 

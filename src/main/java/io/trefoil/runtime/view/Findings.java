@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds everything that is amiss in a [ClusterView], and puts it into words.
@@ -94,6 +97,7 @@ final class Findings {
         .ifPresent(all::add);
     onlyTwo("zone", Member::zone).or(() -> onlyTwo("machine", Member::machine)).ifPresent(all::add);
     soleSeed().ifPresent(all::add);
+    differentTokens().ifPresent(all::add);
     all.sort(Comparator.comparingInt(each -> LEVELS.indexOf(each.level())));
     return all;
   }
@@ -305,6 +309,28 @@ final class Findings {
             startOrAdd()
                 + " until the cluster has %d members.".formatted(view.replication())
                 + (view.soleSeed() && count == 1 ? " " + Readiness.SOLE_SEED : ""));
+  }
+
+  private Optional<Finding> differentTokens() {
+    Map<Integer, List<String>> names = new TreeMap<>();
+    for (Member member : view.members()) {
+      member
+          .tokensFingerprint()
+          .ifPresent(
+              each -> names.computeIfAbsent(each, _ -> new ArrayList<>()).add(member.name()));
+    }
+    String files =
+        names.entrySet().stream()
+            .map(file -> file.getKey() + " at " + MemberNames.of(file.getValue()))
+            .collect(Collectors.joining("; "));
+    return names.size() < 2
+        ? Optional.empty()
+        : warning(
+            "The nodes have different tokens",
+            "A revoked token still counts at some nodes, or a new one does not. The fingerprints of their files are "
+                + files
+                + ".",
+            "Give all nodes the same file. The list of its tokens ends with its fingerprint.");
   }
 
   /// A cluster of an earlier release may have grown with one seed.

@@ -87,6 +87,7 @@ public final class VirtualWire {
     fields.put("Force.nonce", new NewerField(14, true));
     fields.put("MapMember.machine", new NewerField(14, false));
     fields.put("Report.machine", new NewerField(14, true));
+    fields.put("NodeReport.tokens", new NewerField(14, true));
     return Collections.unmodifiableMap(fields);
   }
 

@@ -75,6 +75,7 @@ public final class NodeReportCodec {
   private static ReportProto.NodeReport encodeReport(NodeReport report) {
     var wire = ReportProto.NodeReport.newBuilder();
     report.traffic().map(TrafficCodec::encode).ifPresent(wire::setTraffic);
+    report.tokens().ifPresent(wire::setTokens);
     return wire.setDamaged(report.isDamaged())
         .setNonce(report.nonce())
         .setRelease(report.release())
@@ -171,6 +172,7 @@ public final class NodeReportCodec {
         decode(wire.getLoad()),
         blocked,
         wire.getDamaged(),
+        Optional.of(wire.getTokens()).filter(_ -> wire.hasTokens()),
         wire.hasTraffic() ? Optional.of(TrafficCodec.decode(wire.getTraffic())) : Optional.empty());
   }
 

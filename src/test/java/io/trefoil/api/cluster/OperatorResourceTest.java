@@ -120,6 +120,7 @@ class OperatorResourceTest extends ApiTest {
         member.epoch(),
         member.clockOffsetMs(),
         Optional.empty(),
+        Optional.empty(),
         member.load());
   }
 

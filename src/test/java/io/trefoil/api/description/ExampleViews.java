@@ -93,6 +93,7 @@ public final class ExampleViews {
                   7,
                   Optional.of(0L),
                   Optional.of("1.2.3"),
+                  Optional.empty(),
                   Optional.of(new MemberLoad(6.5, 900, 2, 0, 0.25, 0.5, Optional.of(300L), 512))),
               new Member(
                   "node-b",
@@ -109,6 +110,7 @@ public final class ExampleViews {
                   Optional.empty(),
                   Optional.empty(),
                   6,
+                  Optional.empty(),
                   Optional.empty(),
                   Optional.empty(),
                   Optional.empty())),

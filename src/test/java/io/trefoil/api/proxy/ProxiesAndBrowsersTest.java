@@ -165,8 +165,9 @@ class ProxiesAndBrowsersTest extends ApiTest {
     "rebind.example:PORT, 403",
     "host.docker.internal:PORT, 404",
     "127.0.0.1:PORT, 404",
-    "trefoil.example, 404",
-    "trefoil.example:8443, 404"
+    "[::1]:9, 404",
+    "rebind.example, 403",
+    "rebind.example:8443, 403"
   })
   void aPageThatHidesItsBrowserReadsNothingEither(String host, int status) {
     request()

@@ -366,6 +366,7 @@ class ReportExchangeTest {
             load,
             List.of(),
             false,
+            Optional.of(7),
             Optional.empty()),
         now);
     assertEquals(Optional.of("x"), a.releaseOf(B));

@@ -79,6 +79,13 @@ class ClusterSummaryTest {
   }
 
   @Test
+  void nodesWithDifferentTokensAreNamed() {
+    var summary = summary(List.of(idle(1), idle(2), idle(WITH_OTHER_TOKENS)), 0, 0);
+    assertEquals("warning", summary.level());
+    assertTrue(summary.reason().endsWith("11 at n1 and n2; 22 at n99."), summary.reason());
+  }
+
+  @Test
   void aSoleSeedOfSeveralMembersIsAWarning() {
     hasSoleSeed = true;
     var summary = summary(List.of(idle(1), idle(2), idle(3)), 0, 0);
@@ -111,6 +118,8 @@ class ClusterSummaryTest {
   }
 
   private Optional<Long> secondsSinceForced = Optional.empty();
+  private static final int WITH_OTHER_TOKENS = 99;
+
   private boolean hasSoleSeed;
   private boolean isCloned;
   private List<String> damagedAt = List.of();
@@ -349,6 +358,7 @@ class ClusterSummaryTest {
         1,
         Optional.empty(),
         Optional.empty(),
+        Optional.of(n == WITH_OTHER_TOKENS ? 22 : 11),
         load);
   }
 

@@ -95,6 +95,7 @@ class ClusterViewTest {
                     5,
                     Optional.of(3L),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())),
             List.of()),
         view);

@@ -32,7 +32,18 @@ class NodeReportCodecTest {
     var wire =
         NodeReportCodec.encode(
             new NodeReport(
-                1, "", 0, 2, List.of(), List.of(), 0, load, List.of(), false, Optional.empty()));
+                1,
+                "",
+                0,
+                2,
+                List.of(),
+                List.of(),
+                0,
+                load,
+                List.of(),
+                false,
+                Optional.of(7),
+                Optional.empty()));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
   }
 
@@ -67,6 +78,7 @@ class NodeReportCodecTest {
             load,
             blocked,
             true,
+            Optional.of(7),
             Optional.empty());
 
     int bytes = EncodedMessage.of(new Message.OfReport(report)).bytes();
@@ -97,7 +109,18 @@ class NodeReportCodecTest {
     var wire =
         NodeReportCodec.encode(
             new NodeReport(
-                1, release, 0, 2, intervals, entries, 0, LOAD, List.of(), false, Optional.empty()));
+                1,
+                release,
+                0,
+                2,
+                intervals,
+                entries,
+                0,
+                LOAD,
+                List.of(),
+                false,
+                Optional.of(7),
+                Optional.empty()));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
   }
 }
