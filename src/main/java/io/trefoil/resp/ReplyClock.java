@@ -19,7 +19,7 @@ public final class ReplyClock {
   @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace, and never changes.
   public static final ProblemException LATE =
       ProblemException.overloaded(
-          "The pipeline took longer than trefoil.resp.timeout. This command was not run.");
+          "The pipeline took longer than trefoil.resp.timeout. This command was not run. For a bulk load, first send CLIENT SETINFO LIB-NAME import.");
 
   // In percent of the timeout: until when operations begin, when they end, and when the reply is
   // given without them.

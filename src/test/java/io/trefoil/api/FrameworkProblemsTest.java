@@ -62,6 +62,7 @@ class FrameworkProblemsTest extends ApiTest {
     var ofHead = new TreeMap<>(RawHttp.exchange("HEAD", path).headers());
     assertTrue(headers.containsKey("content-length"));
     assertEquals(headers.remove("date").isEmpty(), ofHead.remove("date").isEmpty());
+    assertEquals(headers.remove("trefoil-time") == null, ofHead.remove("trefoil-time") == null);
     assertEquals(headers, ofHead);
   }
 

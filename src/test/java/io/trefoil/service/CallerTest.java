@@ -54,8 +54,7 @@ class CallerTest {
   @Test
   void onlyTheRequestsOfARestoreAreMarked() {
     var origin = new Caller.Origin(SocketAddress.inetSocketAddress(50_000, "10.0.0.1"), () -> "");
-    var caller =
-        new Caller(Realm.ANONYMOUS, new ClientRights("", List.of()), origin, () -> true, null);
+    var caller = new Caller(Realm.ANONYMOUS, ClientRights.ALL, origin, () -> true, null);
     Request delete = Request.of(new Operation.Delete(new Key("a"), new Condition.Present()));
 
     assertEquals(delete, caller.scoped(delete));

@@ -68,7 +68,7 @@ final class UnknownFields {
           "an element of the list at '"
               + fields.doubtful.values().iterator().next()
               + "' has fields that the class does not know, and it is unclear whether that"
-              + " element was changed or removed");
+              + " element was changed or removed. Remove elements and add new ones in separate updates");
     }
     return fields.byPath;
   }

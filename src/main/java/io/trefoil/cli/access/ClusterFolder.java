@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
@@ -101,13 +102,20 @@ final class ClusterFolder {
   /// The first node of each of the first machines.
   private static String seedsOf(List<ClusterNode> nodes) {
     return nodes.stream()
-        .filter(node -> node.peerPort() == nodes.getFirst().peerPort())
+        .collect(
+            Collectors.toMap(
+                node -> node.host().address(),
+                ClusterNode::peerAddress,
+                (first, _) -> first,
+                LinkedHashMap::new))
+        .values()
+        .stream()
         .limit(SEEDS)
-        .map(ClusterNode::peerAddress)
         .collect(Collectors.joining(","));
   }
 
-  /// Gives a cluster with one seed more of them, because it could not grow otherwise.
+  /// Gives a cluster with fewer than three seeds more of them. With one it could not grow, and two
+  /// could found an empty cluster if they started without their disks.
   ///
   /// @return the nodes whose settings have changed
   List<ClusterNode> addSeeds(List<ClusterNode> added) throws IOException {
@@ -116,7 +124,7 @@ final class ClusterFolder {
     UnaryOperator<String> change =
         text ->
             text.replaceAll(
-                "(?m)^(trefoil\\.cluster\\.seeds\\h*=)[^,\\r\\n]*$",
+                "(?m)^(trefoil\\.cluster\\.seeds\\h*=)[^,\\r\\n]*(,[^,\\r\\n]*)?$",
                 "$1" + Matcher.quoteReplacement(seeds));
     edit(path.resolve(COMMON), change);
     List<ClusterNode> changed = new ArrayList<>();

@@ -18,7 +18,7 @@ final class InitAdvice {
     return nodes.isEmpty()
         ? ""
         : """
-        A cluster with one seed admits no second node, so the seeds have changed. First restart %s
+        The cluster had fewer than three seeds, so their list has changed. First restart %s
         with the new config/application.properties from its folder here.
 
         """

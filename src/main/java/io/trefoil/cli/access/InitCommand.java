@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     description =
         "Writes a folder for each node, and a context for this command line. Copy each folder to"
             + " its machine, and start the node there. Keep the rest: it is needed to add a node"
-            + " and to renew certificates. Only --renew and --move replace files, and --add if the cluster has only one seed.",
+            + " and to renew certificates. Only --renew and --move replace files, and --add if the cluster has fewer than three seeds.",
     footer = {
       "  trefoil init --hosts a.example,b.example,c.example",
       "  trefoil init --hosts a=10.0.0.1,b=10.0.0.2,c=10.0.0.3 --name shop    # without DNS",

@@ -304,9 +304,8 @@ public final class NodeVerticle extends AbstractVerticle {
         case Event.OtherClusterMet(String name, Address address) ->
             LOG.errorf(
                 "Two clusters have the name %s. The node %s at %s belongs to one that was founded"
-                    + " separately. If this node or that one has lost its disk, stop it, delete its"
-                    + " data directory, and start it again. Else give the clusters different"
-                    + " names.",
+                    + " separately, perhaps by seeds that started without their disks. Keep all data"
+                    + " directories, compare 'trefoil cluster' at both nodes, and follow 'Two clusters with one name' in the manual.",
                 configuration.node().cluster(), name, address);
         case Event.CloneRefused(Peer clone) -> cloneRefused(clone);
         case Event.ProgramFailed(Throwable defect) -> programFailed(defect);

@@ -89,7 +89,7 @@ final class Findings {
     all.addAll(ofMembers);
     silent().ifPresent(all::add);
     joining()
-        .or(this::starting)
+        .or(() -> starting().filter(_ -> !isOutage))
         .or(() -> unstable().filter(_ -> !isOutage && ofMembers.isEmpty()))
         .ifPresent(all::add);
     forced(FORCED_IS_SHOWN)
@@ -158,6 +158,9 @@ final class Findings {
   }
 
   private String cause() {
+    if (view.outage().filter(Findings::endsByItself).isPresent()) {
+      return " for a moment.";
+    }
     List<String> emptied = view.outage().map(Outage::emptied).orElse(List.of());
     List<String> away = view.waitingFor().stream().filter(name -> !emptied.contains(name)).toList();
     return (away.isEmpty() ? "" : "; " + are(away) + " away")
@@ -165,8 +168,13 @@ final class Findings {
         + ".";
   }
 
+  /// Whether the members that are away have been given up already.
+  private static boolean endsByItself(Outage outage) {
+    return outage.commands().isEmpty() && outage.secondsLeft().isPresent();
+  }
+
   private static String wayOut(Outage outage) {
-    if (outage.commands().isEmpty() && outage.secondsLeft().isPresent()) {
+    if (endsByItself(outage)) {
       return WAIT;
     }
     String back =
@@ -175,7 +183,7 @@ final class Findings {
             : "If the data directories still exist, as on volumes that were not mounted, start the members with them.";
     return outage.commands().isEmpty()
         ? back
-        : "%s Then nothing is lost. Only if their disks are lost for good, and no node runs on them, run '%s'."
+        : "%s Then nothing is lost. Only if their disks are lost for good, run '%s'."
             .formatted(back, outage.commands().getFirst());
   }
 
@@ -276,8 +284,10 @@ final class Findings {
                 new Finding(
                     "warning",
                     "Writes may have been lost in a forced recovery.",
-                    "%d partitions have continued without most of their replicas, last %d min ago."
-                        .formatted(view.partitions().forced(), Math.ceilDiv(seconds + 1, 60)),
+                    "%d partitions have continued without most of their replicas, %s ago."
+                        .formatted(
+                            view.partitions().forced(),
+                            seconds < 120 ? seconds + " s" : seconds / 60 + " min"),
                     "Check locks, counters and transactions, and tell the users of the data. This warning ends after an hour."));
   }
 

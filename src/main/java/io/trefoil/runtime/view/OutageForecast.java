@@ -143,12 +143,19 @@ final class OutageForecast {
     if (bare() == waiting.size()) {
       return outage(share, missing, Optional.empty(), List.of(), "." + withoutReplica());
     }
+    if (expected.isEmpty()) {
+      String message =
+          "The old disks of %s are given up. The remaining replicas go on when the leases of those nodes have ended.%s"
+              .formatted(String.join(" and ", names(missing)), withoutReplica());
+      return new Outage(
+          share, Optional.of(policy.lease().toSeconds()), List.of(), List.of(), message);
+    }
     Optional<Duration> timer = policy.survivorAfter(map);
-    if (timer.isEmpty() && !expected.isEmpty()) {
+    if (timer.isEmpty()) {
       return outage(share, missing, Optional.empty(), giveUp, "." + RISK + withoutReplica());
     }
     return ending(
-        Collections.max(List.of(timer.orElse(Duration.ZERO), policy.evictionDelay())),
+        Collections.max(List.of(timer.get(), policy.evictionDelay())),
         giveUp,
         "the remaining replicas go on alone." + RISK + withoutReplica());
   }

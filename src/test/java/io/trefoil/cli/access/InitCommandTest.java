@@ -83,11 +83,12 @@ class InitCommandTest {
   }
 
   @Test
-  void aSingleNodeGetsMoreSeedsWithItsSecondNode() throws IOException {
+  void aClusterThatGrowsFromOneNodeGetsThreeSeeds() throws IOException {
     init("--hosts=a=10.0.0.1");
-    assertEquals(0, init("--add=b=10.0.0.2,c=10.0.0.3,d=10.0.0.4"), captured.err());
+    assertEquals(0, init("--add=b=10.0.0.2"), captured.err());
+    assertEquals(0, init("--add=c=10.0.0.3,d=10.0.0.4"), captured.err());
 
-    for (String node : List.of("a", "d")) {
+    for (String node : List.of("a", "b", "d")) {
       assertTrue(
           text("nodes/" + node + "/config/application.properties")
               .contains("seeds=10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400\n"));

@@ -40,7 +40,7 @@ final class BackupChoice {
     last.values().removeIf(this::isContinued);
     if (last.size() > 1) {
       throw unclear(
-          "holds backups of several clusters or prefixes, for example after a rehearsal. Name one"
+          "holds backups of several clusters or prefixes, for example after a rehearsal. Move the unneeded ones away, or name one"
               + " backup; the newest of each are:",
           last.values());
     }
