@@ -46,7 +46,7 @@ class FiveReplicasIT {
               () ->
                   console.run("cluster", first) == 0
                       && console.out().contains("of the keys wait for node-4 and node-5 until"));
-      assertTrue(console.out().contains("trefoil decommission node-5 --lost"), console.out());
+      assertTrue(console.out().contains("decommission node-4 node-5 --lost"), console.out());
       for (int node : KILLED) {
         cluster.restart(node);
       }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -100,7 +101,9 @@ final class ClusterSearch {
               "the addresses belong to different clusters: " + each + advice,
               named.get(0).endpoint));
     }
-    named.forEach(node -> binding.learn(idOf(replies, node), ancestors(replies.get(node))));
+    for (Node node : named) {
+      binding.learn(idOf(replies, node), ancestors(Objects.requireNonNull(replies.get(node))));
+    }
     for (Node node : answered) {
       if (binding.id().isEmpty() && !header(replies, node, Nodes.EPOCH).isEmpty()) {
         // Nodes of commit 84df5d27 name their cluster only in the routes.
