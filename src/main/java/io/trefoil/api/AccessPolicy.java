@@ -27,6 +27,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Optional;
 
 /// Finds the [Caller] of each request, and checks the right that its [ApiEndpoint] needs.
@@ -87,7 +88,7 @@ public class AccessPolicy {
     Uni<SecurityIdentity> identity =
         Uni.createFrom().deferred(() -> provider.get().attemptAuthentication(http));
     tokens
-        .byProvider(identity, token.orElse(""), origin)
+        .byProvider(identity, token.orElse(""), origin, Duration.ofSeconds(3))
         .invoke(caller -> check(http, caller.orElseGet(() -> anonymous(request, isDirect, origin))))
         .subscribe()
         .with(_ -> http.next(), http::fail);

@@ -134,8 +134,10 @@ public final class Session {
 
   /// Takes a token. If it is refused, the session stays as it was.
   public Uni<Caller> authenticate(String given) {
+    // The refusal must come before the reply is due, or the client would only see a timeout.
+    Duration patience = settings().resp().timeout().multipliedBy(2).dividedBy(3);
     return services
-        .identify(given, origin)
+        .identify(given, origin, patience)
         .invoke(
             known -> {
               caller = known;

@@ -16,6 +16,7 @@ import io.trefoil.service.ClientNetwork;
 import io.trefoil.service.Computations;
 import io.trefoil.service.KeyService;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Optional;
 
 /// What all sessions share.
@@ -34,7 +35,9 @@ public record SessionServices(
     Sentinel sentinel) {
 
   /// The caller with a token. A node without tokens ignores it.
-  Uni<Caller> identify(String token, Caller.Origin origin) {
+  ///
+  /// @param patience how long a token may wait for its signing key
+  Uni<Caller> identify(String token, Caller.Origin origin, Duration patience) {
     Optional<Caller> known =
         tokens
             .withToken(token, origin)
@@ -46,7 +49,8 @@ public record SessionServices(
                 Uni.createFrom()
                     .deferred(() -> provider.authenticate(new AccessTokenCredential(token))),
                 token,
-                origin);
+                origin,
+                patience);
     return found.map(
         caller ->
             caller.orElseThrow(() -> log.unauthenticated(origin, Authenticator.UNKNOWN_TOKEN)));

@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -120,9 +121,12 @@ public final class Authenticator {
 
   /// The caller that an identity provider identifies; empty if it found no token. Fails with a
   /// `ProblemException` that says why the token is refused.
+  ///
+  /// @param patience how long a token of an unknown key is tried again. The next fetch of the keys
+  ///     may begin within a second.
   public Uni<Optional<Caller>> byProvider(
-      Uni<SecurityIdentity> answer, String token, Caller.Origin origin) {
-    return IdentityProvider.awaitingKeys(answer)
+      Uni<SecurityIdentity> answer, String token, Caller.Origin origin, Duration patience) {
+    return IdentityProvider.awaitingKeys(answer, patience)
         .onFailure()
         .transform(failure -> log.unidentified(origin, TokenProblems.of(failure, token)))
         .map(

@@ -42,10 +42,6 @@ public final class IdentityProvider {
   /// How often the keys are fetched.
   private static final Duration ROUND = Duration.ofSeconds(15);
 
-  /// A token of an unknown key is tried again for three seconds: the next fetch may begin within
-  /// one.
-  private static final int KEY_RETRIES = 12;
-
   private static final long KEY_RETRY_MILLIS = 250;
 
   private final Provider<TenantConfigBean> tenants;
@@ -90,7 +86,8 @@ public final class IdentityProvider {
 
   /// The same answer, but a token of an unknown key waits for the next fetch of the keys. Quarkus
   /// lets only the token wait that causes the fetch, and refuses those that come meanwhile.
-  static Uni<SecurityIdentity> awaitingKeys(Uni<SecurityIdentity> answer) {
+  static Uni<SecurityIdentity> awaitingKeys(Uni<SecurityIdentity> answer, Duration patience) {
+    long end = System.nanoTime() + patience.toNanos();
     Uni<Long> pause =
         Uni.createFrom()
             .emitter(
@@ -100,7 +97,7 @@ public final class IdentityProvider {
         .call(() -> pause)
         .onFailure(TokenProblems::isOfUnknownKey)
         .retry()
-        .atMost(KEY_RETRIES);
+        .until(failure -> TokenProblems.isOfUnknownKey(failure) && System.nanoTime() - end < 0);
   }
 
   private void fetched() {

@@ -93,6 +93,9 @@ class ProviderKeysIT {
         publish("new");
 
         Awaitility.await().until(() -> open.ask("GET k").startsWith("-NOAUTH"));
+        Awaitility.await()
+            .until(
+                () -> open.ask("AUTH " + token("old", "trefoil-reader")).startsWith("-WRONGPASS"));
       }
       assertEquals(401, status(node, token("old", "trefoil-reader")));
       awaitStatus(404, node, token("new", "trefoil-reader"));
