@@ -20,10 +20,10 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -123,7 +123,7 @@ public final class Authenticator {
   /// `ProblemException` that says why the token is refused.
   ///
   /// @param patience how long a token of an unknown key is tried again. The next fetch of the keys
-  ///     may begin within a second.
+  ///   may begin within a second.
   public Uni<Optional<Caller>> byProvider(
       Uni<SecurityIdentity> answer, String token, Caller.Origin origin, Duration patience) {
     return IdentityProvider.awaitingKeys(answer, patience)
