@@ -171,7 +171,7 @@ public final class ConnectionCommands {
                 session.protocol()));
   }
 
-  /// Nothing shows the library of a client, so it is not kept.
+  /// The name of the library decides how the time for a pipeline is counted.
   private static Reply setLibrary(Session session, Bytes attribute, Bytes value) {
     if (!attribute.is("LIB-NAME") && !attribute.is("LIB-VER")) {
       throw new CommandException("ERR Unrecognized option " + ErrorReplies.quoted(attribute));
