@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Sends the largest requests of every kind to three nodes. No node may end.
 
-For two thirds of the run, the kinds take turns, and all clients send the same kind to the same node. A turn begins with
+For half of the run, the kinds take turns, and all clients send the same kind to the same node. A turn begins with
 small reads, after which the node admits as many operations as it ever does. At the end of a turn, the requests time out,
-or their clients close their connections early. The rest of the run is a random mix."""
+or their clients close their connections early. The rest of the run is a random mix. Meanwhile three more clients make one node
+hold all that they can: connections, subscriptions, scripts, transactions, watches, uploads, and unread answers."""
 
 import argparse
 import hashlib
@@ -11,17 +12,22 @@ import http.client
 import json
 import random
 import re
+import resource
 import secrets
 import socket
 import threading
 import time
+import urllib.request
 from collections import Counter, defaultdict
+from collections.abc import Sequence
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from clusters import Trefoil
 
 MIB = 1 << 20
 LARGE, SMALL, COLLECTIONS = 64, 20_000, 4  # numbers of keys
+SCRIPTS = 450
 MEMBERS = 40_000  # of a collection, which then has nearly 1 MiB
 VALUE = "v" * (MIB - 1000)
 LONG_KEYS = [f"long/{n:0500}" for n in range(2_000)]
@@ -122,10 +128,14 @@ def request(port, manner, method, path, body="", headers=None):
         connection.close()
 
 
+def encode(*commands: Sequence[object]) -> bytes:
+    words = ([str(word).encode() for word in command] for command in commands)
+    return b"".join(b"*%d\r\n" % len(each) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in each) for each in words)
+
+
 def pipeline(port, manner, commands):
     """'OK' or the code of the first error of Redis commands."""
-    words = ([str(word).encode() for word in command] for command in [*commands, ["PING", "the end"]])
-    sent = b"".join(b"*%d\r\n" % len(each) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in each) for each in words)
+    sent = encode(*commands, ["PING", "the end"])
     with socket.create_connection(("127.0.0.1", port), timeout=60) as connection:
         connection.sendall(sent[:len(sent) * 9 // 10] if manner == "breaks off" else sent)
         if manner in FAILING:
@@ -140,10 +150,54 @@ def pipeline(port, manner, commands):
         return error[1].decode() if error else "OK"
 
 
+def head(line: str, length: int = 0) -> bytes:
+    return f"{line} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {length}\r\n\r\n".encode()
+
+
+# How many connections each hoarding client opens, and what each sends. None of them reads.
+HTTP_HOARDS = [
+    (500, lambda: head("GET /v1/kv/small/0")),
+    (10, lambda: head("GET /v1/watch?prefix=")),
+    (20, lambda: head(f"PUT /v1/kv/{some_large(1)[0]}", MIB) + VALUE.encode()),
+    (5, lambda: b"".join(head(f"GET /v1/kv/{key}") for key in some_large(8))),
+]
+REDIS_HOARDS = [
+    (1000, lambda: encode(["PING"])),
+    (6, lambda: encode(["SUBSCRIBE", *(secrets.token_hex(500) for _ in range(900))])),
+    (100, lambda: encode(["PSUBSCRIBE", f"[n{random.randrange(10**6)}]ews"])),
+    (10, lambda: encode(["MULTI"], ["SET", "queued", VALUE])),
+    (5, lambda: encode(*(["GET", key] for key in some_large(8)))),
+    (2, lambda: encode(*(["EVALSHA", hashlib.sha1(f"{SCRIPT}--{n}".encode()).hexdigest(), 0] for n in range(SCRIPTS)))),
+    (8, lambda: encode(*(["SET", f"new/{secrets.token_hex(250)}", "v"] for _ in range(500)))),
+]
+
+
+def hoard(cluster: Trefoil, done: threading.Event) -> None:
+    """Fills all kinds of lasting memory at the first node, again and again, each time in another order."""
+    hoards = [(cluster.port, *each) for each in HTTP_HOARDS] + [(cluster.resp_port, *each) for each in REDIS_HOARDS]
+    while not done.is_set():
+        with ExitStack() as connections:
+            for port, count, sent in random.sample(hoards, len(hoards)):
+                for client in [2, 3, 4] * count:
+                    with suppress(OSError):  # The node refuses some by closing them.
+                        connection = socket.create_connection(("127.0.0.1", port), 0.5, (f"127.0.0.{client}", 0))
+                        connections.enter_context(connection).sendall(sent())
+            done.wait(20)
+
+
+def pool_use(port: int) -> Counter[str]:
+    """The bytes of each use of a node's pool; none if the node is too busy to tell."""
+    with suppress(OSError, http.client.HTTPException), urllib.request.urlopen(f"http://127.0.0.1:{port}/q/metrics", timeout=2) as answer:
+        found = re.findall(r'trefoil_pool_used_bytes\{.*use="(.*?)".* (\S+)', answer.read().decode())
+        return Counter({use: int(float(size)) for use, size in found})
+    return Counter()
+
+
 def fill(cluster):
     commands = [["SET", f"large/{n}", VALUE] for n in range(LARGE)] + [["SET", f"half/{n}", VALUE[:MIB // 2]] for n in range(8)]
     commands += [["MSET", *(word for n in range(first, first + 500) for word in (f"small/{n}", "v"))] for first in range(0, SMALL, 500)]
     commands += [["MSET", *(word for key in LONG_KEYS[first::4] for word in (key, "v"))] for first in range(4)]
+    commands += [["SCRIPT", "LOAD", f"{SCRIPT}--{n}"] for n in range(SCRIPTS)]
     for n in range(COLLECTIONS):
         for first in range(0, MEMBERS, 10_000):
             members = range(first, first + 10_000)
@@ -164,12 +218,13 @@ def main():
     parser.add_argument("--memory", default="512M", help="of each node")
     parser.add_argument("--port", type=int, default=18900, help="the first of 30 ports")
     options = parser.parse_args()
+    resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     outcomes, done = defaultdict(Counter), threading.Event()
     kinds = [kind for kind in REQUESTS | COMMANDS if re.search(options.only, kind)]
 
     def choose():
         """A node, a kind of request, and a manner."""
-        turn, part = divmod((time.monotonic() - began) / (options.seconds * 2 / 3) * len(kinds), 1)
+        turn, part = divmod((time.monotonic() - began) / (options.seconds / 2) * len(kinds), 1)
         if turn >= len(kinds):
             return random.randrange(3), random.choice(kinds), random.choice(PATIENT * 2 + FAILING)
         return int(turn) % 3, SMALL_READS if part < 0.2 else kinds[int(turn)], random.choice(PATIENT if part < 0.7 else FAILING)
@@ -195,14 +250,21 @@ def main():
         began = time.monotonic()
         for number in range(options.clients):
             threading.Thread(target=client, args=[number], daemon=True).start()
-        anonymous = 0
-        for _ in range(options.seconds):
+        hoarder = threading.Timer(options.seconds / 2, hoard, [cluster, done])
+        hoarder.daemon = True
+        hoarder.start()
+        anonymous, peaks, fullest = 0, Counter(), 0
+        while time.monotonic() - began < options.seconds:
             time.sleep(1)
+            used = pool_use(cluster.port)
+            peaks, fullest = peaks | used, max(fullest, used.total())
             anonymous = max(anonymous, *(cluster.mib(n, "RssAnon") for n in cluster.nodes))  # This ends if a node has.
         done.set()
         cluster.wait("able to write", lambda: pipeline(cluster.resp_port, "reads", [["SET", "after", "all"]]) == "OK", seconds=120)
         for kind, counts in sorted(outcomes.items()):
             print(f"{kind:30}", ", ".join(f"{count} × {outcome}" for outcome, count in counts.most_common()))
+        print(f"The first node's pool held up to {fullest / MIB:.0f} MiB. The most of each use:",
+              ", ".join(f"{use} {size / MIB:.0f}" for use, size in peaks.most_common()))
         resident = max(cluster.mib(n, "VmHWM") for n in cluster.nodes)
         print(f"No node has ended. The largest had {resident:.0f} MiB resident, and {anonymous:.0f} MiB without mapped files.")
 

@@ -14,7 +14,6 @@ import io.trefoil.redis.Publication;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.program.Program;
 import io.trefoil.redis.program.ProgramCodec;
-import io.trefoil.resp.channel.Delivery;
 import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.resp.channel.Subscriptions;
 import io.trefoil.runtime.access.Need;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// What the client of one connection has set up, and its way to the keys. Use it on the event loop
@@ -51,7 +49,6 @@ public final class Session {
   private final ScheduledExecutorService loop;
   private final Subscriptions subscriptions;
   private final ReplyClock clock;
-  private Consumer<Delivery> receiver;
 
   /// Null while the client may do nothing.
   private Caller caller;
@@ -76,7 +73,7 @@ public final class Session {
   public Session(
       SessionServices services, long id, SocketAddress from, ScheduledExecutorService loop) {
     this.loop = loop;
-    this.subscriptions = new Subscriptions(services.broker(), each -> receiver.accept(each));
+    this.subscriptions = new Subscriptions(services.broker());
     this.services = services;
     this.clock = new ReplyClock(settings().resp().timeout());
     this.id = id;
@@ -379,11 +376,6 @@ public final class Session {
   /// What the client has subscribed to.
   public Subscriptions subscriptions() {
     return subscriptions;
-  }
-
-  /// Sets who gets the messages of its subscriptions, on any thread.
-  public void onMessage(Consumer<Delivery> connection) {
-    receiver = connection;
   }
 
   /// Whether the client is a subscriber in RESP2, where it may send only a few commands.

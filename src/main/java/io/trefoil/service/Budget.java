@@ -1,6 +1,7 @@
 package io.trefoil.service;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Check;
 import io.trefoil.service.problem.ProblemException;
 import java.util.HashMap;
@@ -39,8 +40,7 @@ public final class Budget {
   }
 
   private final String name;
-  private final long capacity;
-  private final boolean isMemory;
+  private final boolean hasPurposes;
   private final Refusals refusals;
 
   /// How much each client holds, if it holds anything.
@@ -48,12 +48,12 @@ public final class Budget {
   private final Map<String, Long> held = new HashMap<>();
 
   @GuardedBy("this")
-  private long used;
+  private final Allowance allowance;
 
-  private Budget(String name, long capacity, boolean isMemory) {
+  private Budget(String name, Allowance allowance, boolean hasPurposes) {
     this.name = name;
-    this.capacity = capacity;
-    this.isMemory = isMemory;
+    this.allowance = allowance;
+    this.hasPurposes = hasPurposes;
     this.refusals = new Refusals(name);
   }
 
@@ -64,15 +64,20 @@ public final class Budget {
   /// @param name names the things in error messages and metrics, such as `watches`
   /// @param most the capacity
   public static Budget ofCount(String name, int most) {
-    return new Budget(name, most, false);
+    return ofEqualParts(name, new Allowance(most));
+  }
+
+  /// A budget for memory that is shared out like [a number of things][#ofCount].
+  public static Budget ofEqualParts(String name, Allowance memory) {
+    return new Budget(name, memory, false);
   }
 
   /// A budget for memory. A client's share is half of it for large requests, and three quarters for
   /// small ones.
   ///
   /// @param name names the budget in error messages and metrics
-  public static Budget ofBytes(String name, long bytes) {
-    return new Budget(name, bytes, true);
+  public static Budget ofBytes(String name, Allowance memory) {
+    return new Budget(name, memory, true);
   }
 
   /// Opens an empty hold, which can [grow][Hold#grow] later.
@@ -93,12 +98,12 @@ public final class Budget {
 
   /// How much all clients hold.
   public synchronized long used() {
-    return used;
+    return allowance.used();
   }
 
-  /// How much all clients may hold.
-  public long capacity() {
-    return capacity;
+  /// How much all clients may hold now. For memory, that shrinks while other uses fill the pool.
+  public synchronized long capacity() {
+    return allowance.used() + allowance.room();
   }
 
   /// The part of the budget that one request or connection holds. It must be closed.
@@ -129,7 +134,8 @@ public final class Budget {
     }
 
     /// Sets the hold to memory that is already in use, such as an answer that has been written. The
-    /// last bytes of room are enough for any amount, so that an idle node can send every answer.
+    /// last bytes of room are enough for any amount, if the pool has it, so that an idle node can
+    /// send every answer.
     ///
     /// @return false if there was no room at all. The hold is unchanged then, and the caller must
     ///   free the memory by cutting the client off
@@ -166,9 +172,9 @@ public final class Budget {
             "This client has %d %s at this node, and gets no more now. All clients have %d of %d."
                 .formatted(
                     held.getOrDefault(client, 0L),
-                    isMemory ? "bytes of " + name : name,
-                    used,
-                    capacity));
+                    hasPurposes ? "bytes of " + name : name,
+                    used(),
+                    capacity()));
       }
     }
 
@@ -180,11 +186,16 @@ public final class Budget {
     @GuardedBy("Budget.this")
     private boolean resize(long wanted, long needed, Purpose purpose) {
       boolean isOnly = held.getOrDefault(client, 0L) == size;
-      boolean fits = !isClosed && (wanted <= size || needed <= room(purpose, isOnly));
-      if (fits) {
-        set(wanted);
+      if (isClosed) {
+        return false;
       }
-      return fits;
+      if (wanted <= size) {
+        allowance.giveBack(size - wanted);
+      } else if (needed > room(purpose, isOnly) || !allowance.tryOverdraw(wanted - size)) {
+        return false;
+      }
+      set(wanted);
+      return true;
     }
 
     /// @param isOnly whether the client has no other hold. Its only hold may exceed the share, or
@@ -192,7 +203,9 @@ public final class Budget {
     @GuardedBy("Budget.this")
     private long room(Purpose purpose, boolean isOnly) {
       long own = held.getOrDefault(client, 0L);
-      if (isMemory) {
+      long used = used();
+      long capacity = capacity();
+      if (hasPurposes) {
         long share = capacity * (purpose.ofClient + (isOnly ? 1 : 0)) / 8;
         return Math.min(share - own, capacity * purpose.ofAll / 8 - used);
       }
@@ -204,7 +217,6 @@ public final class Budget {
       Check.that(wanted >= 0, "a hold gives back no more than it has taken");
       if (wanted != size) {
         held.merge(client, wanted - size, (own, more) -> own + more == 0 ? null : own + more);
-        used += wanted - size;
         size = wanted;
       }
     }
@@ -213,8 +225,8 @@ public final class Budget {
     @Override
     public void close() {
       synchronized (Budget.this) {
+        resize(0, 0, Purpose.SMALL);
         isClosed = true;
-        set(0);
       }
     }
   }

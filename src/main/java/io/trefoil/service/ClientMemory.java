@@ -1,18 +1,26 @@
 package io.trefoil.service;
 
-import io.trefoil.runtime.settings.MemoryPlan.Share;
+import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import java.time.Duration;
 
-/// The budgets for the heap memory that clients can make a node hold, shared by all protocols
-/// (decisions 0058 and 0075).
+/// The parts of the [MemoryPool] that the ports use, shared by all protocols (decision 0058).
 ///
 /// @param requests bodies of requests and Redis commands, until they are answered
 /// @param answers answers, from when their values are read until their client has received them
 /// @param unauthenticated requests and answers for which no token has been checked, such as static
 ///   files. They have their own budget, so that they take nothing from clients with a token
 /// @param subscriptions those of Redis clients, which stay for as long as their clients like
+/// @param connections what each connection needs while it is idle; by address
+/// @param scripts the cache of scripts, which belongs to no client
 public record ClientMemory(
-    Budget requests, Budget answers, Budget unauthenticated, Budget subscriptions) {
+    Budget requests,
+    Budget answers,
+    Budget unauthenticated,
+    Budget subscriptions,
+    Budget connections,
+    Allowance scripts) {
 
   /// A request or answer of at most this many bytes is *small*. Large ones leave room for it.
   public static final int SMALL_BYTES = 16 << 10;
@@ -20,15 +28,15 @@ public record ClientMemory(
   /// How long a client may take to send a value.
   public static final Duration UPLOAD_TIME = Duration.ofSeconds(30);
 
-  /// The budgets with their shares of a heap.
-  ///
-  /// @param heap the size of the heap in bytes
-  public static ClientMemory of(long heap) {
+  /// The budgets within a pool.
+  public static ClientMemory of(MemoryPool pool) {
     return new ClientMemory(
-        Budget.ofBytes("request-memory", Share.REQUESTS.of(heap)),
-        Budget.ofBytes("answer-memory", Share.ANSWERS.of(heap)),
-        Budget.ofBytes("unauthenticated-memory", Share.UNAUTHENTICATED.of(heap)),
-        Budget.ofBytes("subscription-memory", Share.SUBSCRIPTIONS.of(heap)));
+        Budget.ofBytes("request-memory", pool.open(MemoryUse.REQUESTS)),
+        Budget.ofBytes("answer-memory", pool.open(MemoryUse.ANSWERS)),
+        Budget.ofBytes("unauthenticated-memory", pool.open(MemoryUse.UNAUTHENTICATED)),
+        Budget.ofBytes("subscription-memory", pool.open(MemoryUse.SUBSCRIPTIONS)),
+        Budget.ofEqualParts("connections", pool.open(MemoryUse.CONNECTIONS)),
+        pool.open(MemoryUse.SCRIPTS));
   }
 
   /// Checks that an answer fits the budget for answers. Nothing stays reserved: the protocol counts

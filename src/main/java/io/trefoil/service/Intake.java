@@ -45,7 +45,8 @@ final class Intake {
   private final FairLimiter<Place> limiter =
       new FairLimiter<>(
           new AdaptiveLimit(TARGET, 1, 1, MAX_SLOTS),
-          place -> AdaptiveLimit.weightOf(place.request.bytes()));
+          place -> AdaptiveLimit.weightOf(place.request.bytes()),
+          () -> true);
 
   /// The requests that wait, or are under way.
   @GuardedBy("this")

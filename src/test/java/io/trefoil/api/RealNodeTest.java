@@ -19,6 +19,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonArray;
@@ -196,7 +197,7 @@ class RealNodeTest {
 
   @Test
   void aRequestThatTheServiceRefusesForMemoryIsInTheNodesLoad() {
-    Budget budget = Budget.ofBytes("uploads", 1);
+    Budget budget = Budget.ofBytes("uploads", new Allowance(1));
     await()
         .until(
             () -> {

@@ -43,6 +43,7 @@ class PackageRulesTest {
       """
       files              :
       core.model         :
+      core.memory        : core.model
       core.admission     : core.model
       core.operation     : core.model
       core.machine       : core.model core.operation
@@ -52,26 +53,28 @@ class PackageRulesTest {
       core.membership    : core.model core.machine core.clock core.ring
       core.map           : core.model core.machine core.clock core.ring
       core.register      : core.model core.operation core.machine core.clock core.ring core.map \
-      core.pacing core.admission
+      core.pacing core.admission core.memory
       core.stabilization : core.model core.machine core.clock core.ring core.register core.map \
       core.pacing
       core.listing       : core.model core.operation core.machine core.clock core.ring core.register
       core.snapshot      : core.model core.operation core.machine core.clock core.ring core.register
-      core.watch         : core.model core.operation core.machine core.clock core.ring core.register
+      core.watch         : core.model core.operation core.machine core.clock core.ring core.register \
+      core.memory
       core.broadcast     : core.model core.operation core.machine core.register core.map
       core.node          : core
       wire               : core
       lua                :
       redis              : core.model core.operation wire.proto lua
       storage            : files core
-      transport          : core.model core.node wire
+      transport          : core.model core.memory core.node wire
       simulation         : core wire redis
       runtime            : files core wire lua redis storage transport
-      service            : core.model core.operation core.admission runtime
+      service            : core.model core.operation core.admission core.memory runtime
       api                : core.model core.operation runtime service
-      resp               : core.model core.operation redis runtime service
+      resp               : core.model core.operation core.memory redis runtime service
       client             :
-      cli                : client files core.model core.operation core.ring redis runtime service simulation
+      cli                : client files core.model core.operation core.memory core.ring redis runtime service \
+      simulation
       """
           .lines()
           .toList();

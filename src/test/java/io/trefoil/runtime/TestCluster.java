@@ -12,6 +12,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.NodeSettings;
@@ -23,7 +24,6 @@ import io.trefoil.core.register.protocol.AdmissionSettings;
 import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.runtime.host.NodeServices;
 import io.trefoil.runtime.host.NodeVerticle;
 import io.trefoil.runtime.settings.FixedSettings;
@@ -195,8 +195,7 @@ public final class TestCluster implements AutoCloseable {
             false,
             AdmissionSettings.DEFAULT,
             Duration.ofMinutes(1),
-            RegisterMemory.DEFAULT,
-            WatchMemory.LARGEST,
+            RegisterMemory.of(TestPools.large()),
             MembershipSettings.DEFAULT,
             MapPolicy.DEFAULT,
             CopyPolicy.DEFAULT,

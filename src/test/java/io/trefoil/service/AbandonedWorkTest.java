@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.operation.Consistency;
@@ -44,7 +45,7 @@ class AbandonedWorkTest {
   /// Each of these answers one call to the node.
   private final List<Runnable> calls = new ArrayList<>();
 
-  private final ClientMemory memory = ClientMemory.of(256 << 20);
+  private final ClientMemory memory = ClientMemory.of(MemoryPool.within(256 << 20));
   private final KeyService service =
       new KeyService(
           ScriptedFacades.waiting(vertx, calls::add),

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.runtime.settings.MemoryPlan;
+import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ class BudgetTest {
   private static final int MIB = 1 << 20;
   private static final int SMALL = ClientMemory.SMALL_BYTES;
 
-  private final Budget budget = Budget.ofBytes("test", 8 * MIB);
+  private final Budget budget = Budget.ofBytes("test", new Allowance(8 * MIB));
 
   /// Opens holds until one is refused, and returns how much all clients have then.
   private static long fill(Budget budget, String client, int each) {
@@ -25,20 +26,6 @@ class BudgetTest {
         ProblemException.class,
         () -> Stream.generate(() -> client).forEach(name -> budget.take(name, each)));
     return budget.used();
-  }
-
-  @Test
-  void theBudgetsOfEveryPlanLeaveAnEighthOfItsHeap() {
-    for (long total = 384 << 20; total < 1L << 40; total += total / 3) {
-      MemoryPlan plan = MemoryPlan.of(total, false, false);
-      ClientMemory all = ClientMemory.of(plan.heap());
-      long clients =
-          Stream.of(all.requests(), all.answers(), all.unauthenticated())
-              .mapToLong(Budget::capacity)
-              .sum();
-      assertTrue(
-          clients + plan.registers().bytes() + plan.peers() <= plan.heap() / 8 * 7, plan::toString);
-    }
   }
 
   @Test
@@ -124,7 +111,7 @@ class BudgetTest {
 
   @Test
   void aSmallAnswerPassesWhenTheMemoryIsFull() {
-    ClientMemory memory = ClientMemory.of(8 * MIB);
+    ClientMemory memory = ClientMemory.of(TestPools.ofHeap(8 * MIB));
     fill(memory.answers(), "a", SMALL);
 
     memory.admitAnswer("a", ClientMemory.SMALL_BYTES);

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -56,7 +57,7 @@ class DatabaseCommandsTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final List<Meter> meters = Metrics.globalRegistry.getMeters();
-  private final ClientMemory memory = ClientMemory.of(256 << 20);
+  private final ClientMemory memory = ClientMemory.of(MemoryPool.within(256 << 20));
   private final NavigableSet<Key> keys = new ConcurrentSkipListSet<>();
   private final AtomicInteger pagesLeft = new AtomicInteger(Integer.MAX_VALUE);
   private Function<Key, Outcome> write = this::delete;

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -58,7 +59,7 @@ class FullMemoryTest {
   private final Vertx vertx = Vertx.vertx();
   private final List<Meter> meters = Metrics.globalRegistry.getMeters();
   private final NavigableMap<Key, Record> records = new TreeMap<>();
-  private final ClientMemory memory = ClientMemory.of(256 << 20);
+  private final ClientMemory memory = ClientMemory.of(MemoryPool.within(256 << 20));
   private final KeyService service =
       new KeyService(
           ScriptedFacades.listing(vertx, this::page, this::read),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
@@ -28,7 +29,7 @@ class IntakeTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final Intake intake = new Intake(vertx);
-  private final Budget memory = Budget.ofBytes("request-memory", 512 << 10);
+  private final Budget memory = Budget.ofBytes("request-memory", new Allowance(512 << 10));
   private final List<Integer> begun = new CopyOnWriteArrayList<>();
   private final List<Integer> discarded = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
@@ -80,7 +81,11 @@ class KeyCountTest {
         new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, TestServices.ORIGIN, () -> true, null);
     var node = ScriptedFacades.listing(vertx, this::page, _ -> null);
     var service =
-        new KeyService(node, vertx, ClientMemory.of(256 << 20), TestServices.settings(Map.of()));
+        new KeyService(
+            node,
+            vertx,
+            ClientMemory.of(MemoryPool.within(256 << 20)),
+            TestServices.settings(Map.of()));
     try (KeyCursor cursor = service.list(caller, query)) {
       return cursor.count().await().atMost(WaitLimit.MAX_WAIT);
     }

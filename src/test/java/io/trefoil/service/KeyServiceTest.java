@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -82,7 +83,11 @@ class KeyServiceTest {
     var caller =
         new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, TestServices.ORIGIN, () -> true, null);
 
-    new KeyService(node, vertx, ClientMemory.of(256 << 20), TestServices.settings(Map.of()))
+    new KeyService(
+            node,
+            vertx,
+            ClientMemory.of(MemoryPool.within(256 << 20)),
+            TestServices.settings(Map.of()))
         .batch(caller, items, () -> Uni.createFrom().voidItem())
         .await()
         .atMost(Duration.ofMinutes(2));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.Allowance;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.impl.VertxInternal;
@@ -30,7 +31,7 @@ class ReadMemoryTest {
   private final List<ReadMemory.Share> served = new CopyOnWriteArrayList<>();
   private final List<Throwable> refused = new CopyOnWriteArrayList<>();
   private final List<UniEmitter<? super String>> work = new CopyOnWriteArrayList<>();
-  private final Budget budget = Budget.ofBytes("test", 320);
+  private final Budget budget = Budget.ofBytes("test", new Allowance(320));
   private ReadMemory memory = new ReadMemory(vertx, budget, 10, WaitLimit.MAX_WAIT);
 
   @AfterEach

@@ -3,6 +3,7 @@ package io.trefoil.service;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.resp.SessionServices;
 import io.trefoil.resp.channel.Broker;
 import io.trefoil.resp.channel.Sentinel;
@@ -37,7 +38,7 @@ public final class TestServices {
 
   /// Those of a node with 256 MiB of heap, and without an identity provider.
   public static SessionServices of(Vertx vertx, NodeFacade node, TrefoilSettings settings) {
-    var memory = ClientMemory.of(256 << 20);
+    var memory = ClientMemory.of(MemoryPool.within(256 << 20));
     var log = new AccessLog();
     var tokens =
         new Authenticator(

@@ -107,7 +107,7 @@ class SimulationTest {
 
     NodeSettings node = started.getFirst();
     assertEquals(RegisterSettings.DEFAULT_IDEMPOTENCY, node.idempotency());
-    assertEquals(RegisterMemory.DEFAULT, node.memory());
+    assertEquals(RegisterMemory.of(node.memory().pool()), node.memory());
     assertEquals(MapPolicy.DEFAULT, node.policy());
     assertTrue(settings.command().endsWith(" --production"), settings::command);
   }

@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.core.clock.ClockReading;
+import io.trefoil.core.memory.MemoryUse;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.NodeId;
@@ -84,7 +86,7 @@ final class TestPeer implements PacketListener {
         1,
         () -> keys,
         PeerCipher.AES_256_GCM,
-        memoryBytes,
+        TestPools.with(MemoryUse.INCOMING_PACKETS, memoryBytes),
         4_096);
   }
 
@@ -102,7 +104,7 @@ final class TestPeer implements PacketListener {
             1,
             () -> ClusterKeys.NONE,
             PeerCipher.AES_256_GCM,
-            64 << 20,
+            TestPools.large(),
             4_096));
   }
 

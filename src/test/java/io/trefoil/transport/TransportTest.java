@@ -13,6 +13,7 @@ import io.trefoil.Ports;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ClusterVersion;
@@ -550,7 +551,7 @@ class TransportTest {
             1,
             () -> ClusterKeys.NONE,
             PeerCipher.AES_256_GCM,
-            1 << 20,
+            TestPools.large(),
             4_096);
 
     var failure =

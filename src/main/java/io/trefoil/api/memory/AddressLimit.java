@@ -14,28 +14,34 @@ import java.util.List;
 /// count as one. Connections of peers are not counted here; the transport limits them.
 final class AddressLimit {
 
+  /// The heap memory of an idle connection of the Redis protocol without TLS.
+  static final int LIGHT_BYTES = 3 << 10;
+
+  /// The same for one that may speak HTTP or TLS.
+  static final int HEAVY_BYTES = 8 << 10;
+
+  private static final int MAX_PROBES = 256;
+
   private final int peerPort;
   private final int healthPort;
 
   /// All client connections, on any port and with any protocol.
   private final Budget clients;
 
-  /// The client connections that may speak HTTP or TLS. They need more memory, so they have a limit
-  /// of their own.
-  private final Budget heavy;
+  private final Budget memory;
 
   /// Connections to the separate port for health and metrics. They are counted apart, so that a
   /// node full of clients still answers its probes.
   private final Budget probes;
 
   /// @param all how many connections the node serves at once
-  /// @param heavy how many of them may speak HTTP or TLS
+  /// @param memory pays for them
   /// @param peerPort the node's port for its peers
   /// @param healthPort 0 if there is none
-  AddressLimit(int all, int heavy, int peerPort, int healthPort) {
+  AddressLimit(int all, Budget memory, int peerPort, int healthPort) {
     this.clients = Budget.ofCount("connections", all);
-    this.heavy = Budget.ofCount("connections", heavy);
-    this.probes = Budget.ofCount("connections", Math.min(all, heavy));
+    this.memory = memory;
+    this.probes = Budget.ofCount("connections", Math.min(all, MAX_PROBES));
     this.healthPort = healthPort;
     this.peerPort = peerPort;
   }
@@ -54,8 +60,9 @@ final class AddressLimit {
     List<Budget.Hold> holds = new ArrayList<>(2);
     try {
       holds.add((isProbe ? probes : clients).take(client, 1));
-      if (!isProbe && !ClientConnections.isLight(local.getPort())) {
-        holds.add(heavy.take(client, 1));
+      if (!isProbe) {
+        boolean isLight = ClientConnections.isLight(local.getPort());
+        holds.add(memory.take(client, isLight ? LIGHT_BYTES : HEAVY_BYTES));
       }
       channel.closeFuture().addListener(_ -> holds.forEach(Budget.Hold::close));
     } catch (ProblemException _) {

@@ -4,8 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.channel.Channel;
 import io.quarkus.runtime.configuration.MemorySize;
-import io.trefoil.runtime.settings.MemoryPlan;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
 import io.vertx.core.http.HttpServerOptions;
+import jakarta.enterprise.inject.spi.CDI;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /// Applies [AddressLimit] and [HeadTimer] to each connection as soon as it is accepted. Vert.x and
@@ -44,10 +46,10 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
   public synchronized void postInitializeServerChildChannel(Channel channel) {
     if (addresses == null) {
       int all = setting("quarkus.http.limits.max-connections", Integer.MAX_VALUE);
-      int heavy = MemoryPlan.ofThisProcess(ConfigProvider.getConfig()).heavyConnections();
+      Budget memory = CDI.current().select(ClientMemory.class).get().connections();
       addresses =
           new AddressLimit(
-              all, heavy, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
+              all, memory, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
       options = optionsForHeads();
     }
     addresses.count(channel);

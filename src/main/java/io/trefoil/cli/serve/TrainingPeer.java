@@ -5,6 +5,7 @@ import static io.trefoil.cli.local.LocalPlan.HOST;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.host.NodeServices;
 import io.trefoil.runtime.host.NodeVerticle;
@@ -50,7 +51,10 @@ final class TrainingPeer {
             .withMapping(TrefoilSettings.class)
             .build();
     this.configuration =
-        new SettingsReader(read, new LocalHost()).read(new HttpPort(HOST, 0, false, false));
+        new SettingsReader(read, new LocalHost())
+            .read(
+                new HttpPort(HOST, 0, false, false),
+                MemoryPool.within(Runtime.getRuntime().maxMemory()));
   }
 
   /// Returns when its sockets are bound.

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
@@ -48,6 +49,7 @@ public final class FairLimiter<T> {
 
   private final AdaptiveLimit limit;
   private final ToIntFunction<T> weigher;
+  private final BooleanSupplier hasMemory;
 
   /// The clients whose work has lately found all slots taken. Others are not tracked.
   private final Map<String, Client> clients = new LinkedHashMap<>();
@@ -64,7 +66,9 @@ public final class FairLimiter<T> {
 
   /// @param weigher gives the number of slots that work takes, at least 1. It is asked when the
   ///   work begins
-  public FairLimiter(AdaptiveLimit limit, ToIntFunction<T> weigher) {
+  /// @param hasMemory is asked before work gets a slot. While it says no, all slots count as taken
+  public FairLimiter(AdaptiveLimit limit, ToIntFunction<T> weigher, BooleanSupplier hasMemory) {
+    this.hasMemory = hasMemory;
     this.limit = limit;
     this.weigher = weigher;
   }
@@ -203,7 +207,7 @@ public final class FairLimiter<T> {
   /// @param connection equal for all work that comes over the same connection
   public Ticket add(String client, Object connection, T work, long nanos) {
     var ticket = new Ticket(work);
-    if (round.isEmpty() && usedSlots < limit.get()) {
+    if (round.isEmpty() && hasSlot()) {
       return ticket.begin(nanos);
     }
     Client owner = clients.computeIfAbsent(client, _ -> new Client());
@@ -238,7 +242,7 @@ public final class FairLimiter<T> {
     if (!light.isEmpty() && hasLightSlot()) {
       next = light.getLast().connection.waiting.element();
       next.isLight = true;
-    } else if (!round.isEmpty() && usedSlots < limit.get()) {
+    } else if (!round.isEmpty() && hasSlot()) {
       Client client = round.removeFirst();
       round.add(client);
       Connection connection = client.round.getFirst();
@@ -273,8 +277,12 @@ public final class FairLimiter<T> {
     return over.stream().map(Ticket::work).toList();
   }
 
+  private boolean hasSlot() {
+    return usedSlots < limit.get() && hasMemory.getAsBoolean();
+  }
+
   private boolean hasLightSlot() {
-    return 2 * usedLightSlots < limit.get();
+    return 2 * usedLightSlots < limit.get() && hasMemory.getAsBoolean();
   }
 
   private void unqueue(Ticket ticket) {

@@ -15,7 +15,6 @@ import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -38,8 +37,7 @@ import java.util.Set;
 /// @param awaitsRestore whether a cluster with this node as a seed begins closed
 /// @param admission how many operations of clients may be under way
 /// @param idempotency how long the outcome of an operation with an Idempotency-Key is remembered
-/// @param memory how much is kept in memory for the registers
-/// @param watchMemory how much is kept in memory for watches
+/// @param memory the pool of all machines, and the limits of the registers
 /// @param membership settings of the membership protocol
 /// @param policy when the map changes, and how
 /// @param copyPolicy how fast replicas are made, and how often they are compared
@@ -63,7 +61,6 @@ public record NodeSettings(
     AdmissionSettings admission,
     Duration idempotency,
     RegisterMemory memory,
-    WatchMemory watchMemory,
     MembershipSettings membership,
     MapPolicy policy,
     CopyPolicy copyPolicy,

@@ -6,11 +6,11 @@ import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The subscribers at this node. Other nodes do not know them, because each message goes to all
@@ -18,29 +18,29 @@ import java.util.stream.Stream;
 @Singleton
 public final class Broker {
 
-  private final Map<Topic, Set<Consumer<Delivery>>> subscribers = new ConcurrentHashMap<>();
+  private final Map<Topic, Set<Subscriptions>> subscribers = new ConcurrentHashMap<>();
   private final Map<Topic, Glob> patterns = new ConcurrentHashMap<>();
 
-  private final Budget memory;
+  private final ClientMemory memory;
 
   /// A broker without subscribers.
   public Broker(ClientMemory clients) {
-    this.memory = clients.subscriptions();
+    this.memory = clients;
   }
 
   Budget memory() {
-    return memory;
+    return memory.subscriptions();
   }
 
-  synchronized void add(Topic topic, Consumer<Delivery> subscriber) {
+  synchronized void add(Topic topic, Subscriptions subscriber) {
     if (topic.kind() == Topic.Kind.PATTERN) {
       patterns.computeIfAbsent(topic, _ -> new Glob(topic.name()));
     }
     subscribers.computeIfAbsent(topic, _ -> ConcurrentHashMap.newKeySet(1)).add(subscriber);
   }
 
-  synchronized void remove(Topic topic, Consumer<Delivery> subscriber) {
-    Set<Consumer<Delivery>> all = subscribers.get(topic);
+  synchronized void remove(Topic topic, Subscriptions subscriber) {
+    Set<Subscriptions> all = subscribers.get(topic);
     all.remove(subscriber);
     if (all.isEmpty()) {
       subscribers.remove(topic);
@@ -48,17 +48,32 @@ public final class Broker {
     }
   }
 
-  /// Hands a message to the subscribers at this node, and returns their number.
+  /// Hands a message to the subscribers at this node, and returns their number. Those of a client
+  /// without memory for it are disconnected.
   public int deliver(Topic channel, Bytes message) {
-    int count = 0;
+    record Match(Topic topic, Subscriber subscriber) {}
+    Map<String, List<Match>> byClient = new HashMap<>();
     for (Topic topic : matching(channel)) {
-      var delivery = new Delivery(topic, channel, message);
-      for (Consumer<Delivery> subscriber : subscribers.getOrDefault(topic, Set.of())) {
-        subscriber.accept(delivery);
-        count++;
+      for (Subscriptions each : subscribers.getOrDefault(topic, Set.of())) {
+        byClient
+            .computeIfAbsent(each.client(), _ -> new ArrayList<>())
+            .add(new Match(topic, each.subscriber()));
       }
     }
-    return count;
+    byClient.forEach(
+        (client, matches) ->
+            HeldMessage.of(message, memory.answers().open(client), matches.size())
+                .ifPresentOrElse(
+                    held ->
+                        matches.forEach(
+                            each ->
+                                each.subscriber.receive(new Delivery(each.topic, channel, held))),
+                    () ->
+                        matches.stream()
+                            .map(Match::subscriber)
+                            .distinct()
+                            .forEach(Subscriber::messagesLost)));
+    return byClient.values().stream().mapToInt(List::size).sum();
   }
 
   /// The topics whose subscribers get the messages of a channel.

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /// The topics of one connection. Use it on the connection's event loop.
 public final class Subscriptions {
@@ -19,14 +18,28 @@ public final class Subscriptions {
   private static final int OVERHEAD_BYTES = 400;
 
   private final Broker broker;
-  private final Consumer<Delivery> connection;
   private final Map<Topic, Budget.Hold> topics = new LinkedHashMap<>();
   private int shardChannels;
+  private Subscriber subscriber;
 
-  /// @param connection gets the messages, on any thread
-  public Subscriptions(Broker broker, Consumer<Delivery> connection) {
+  /// Who has subscribed last, and so pays for the messages.
+  private volatile String client;
+
+  public Subscriptions(Broker broker) {
     this.broker = broker;
-    this.connection = connection;
+  }
+
+  /// Sets who gets the messages. Call this before the first subscription.
+  public void deliverTo(Subscriber connection) {
+    subscriber = connection;
+  }
+
+  Subscriber subscriber() {
+    return subscriber;
+  }
+
+  String client() {
+    return client;
   }
 
   /// Whether there are none.
@@ -55,11 +68,12 @@ public final class Subscriptions {
       holds.values().forEach(Budget.Hold::close);
       throw refusal;
     }
+    client = caller.client();
     List<Reply> replies = new ArrayList<>();
     for (Topic topic : wanted) {
       if (topics.putIfAbsent(topic, holds.get(topic)) == null) {
         shardChannels += topic.kind() == Topic.Kind.SHARD_CHANNEL ? 1 : 0;
-        broker.add(topic, connection);
+        broker.add(topic, this);
       }
       replies.add(confirmation(topic.kind(), "subscribe", Reply.of(topic.name())));
     }
@@ -86,7 +100,7 @@ public final class Subscriptions {
     if (contains(topic)) {
       topics.remove(topic).close();
       shardChannels -= topic.kind() == Topic.Kind.SHARD_CHANNEL ? 1 : 0;
-      broker.remove(topic, connection);
+      broker.remove(topic, this);
     }
   }
 

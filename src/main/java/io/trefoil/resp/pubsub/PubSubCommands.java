@@ -31,6 +31,10 @@ public final class PubSubCommands {
   /// The most channels of a NUMSUB.
   private static final int MAX_COUNTED = 1_000;
 
+  /// The most channels or patterns in a command that changes subscriptions. Clients send all of
+  /// theirs in one when they reconnect, and this is more than the default memory holds.
+  private static final int MAX_NAMED = 50_000;
+
   private static final Set<String> ALWAYS_ALLOWED = Set.of("PING", "QUIT", "RESET");
 
   private PubSubCommands() {}
@@ -89,6 +93,10 @@ public final class PubSubCommands {
   }
 
   private static List<Topic> topics(Topic.Kind kind, List<Bytes> words, int first) {
+    if (words.size() - first > MAX_NAMED) {
+      throw new CommandException(
+          "ERR A command names at most " + MAX_NAMED + " channels or patterns.");
+    }
     return words.stream().skip(first).map(name -> new Topic(kind, name)).toList();
   }
 

@@ -16,6 +16,8 @@ import io.trefoil.redis.script.LuaScript;
 import io.trefoil.resp.Session;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +44,14 @@ final class ScriptStore {
   private static final Bytes LIST = Bytes.of("scripts");
 
   /// A cached list, and the `System.nanoTime` from which it is trusted for a second.
-  private record Seen(Map<String, LuaScript> bySha, long atNanos) {}
+  private record Seen(Map<String, LuaScript> bySha, long atNanos) {
+    long bytes() {
+      return bySha.values().stream().mapToLong(script -> script.body().length()).sum();
+    }
+  }
+
+  private static final Comparator<Map.Entry<Key, Seen>> OLDEST_FIRST =
+      Map.Entry.comparingByValue(Comparator.comparingLong(Seen::atNanos));
 
   private final Map<Key, Seen> seen = new ConcurrentHashMap<>();
 
@@ -69,9 +78,20 @@ final class ScriptStore {
         .map(
             outcome -> {
               var found = new Seen(scripts((Outcome.Found) outcome), began);
-              seen.merge(key, found, (old, _) -> old.atNanos - began > 0 ? old : found);
+              remember(session, key, found);
               return Optional.ofNullable(found.bySha.get(sha));
             });
+  }
+
+  /// Caches a list, unless a later read has done that. Other lists make room for it.
+  private synchronized void remember(Session session, Key key, Seen found) {
+    seen.merge(key, found, (old, _) -> old.atNanos - found.atNanos > 0 ? old : found);
+    while (!session
+        .memory()
+        .scripts()
+        .resize(seen.values().stream().mapToLong(Seen::bytes).sum())) {
+      seen.remove(Collections.min(seen.entrySet(), OLDEST_FIRST).getKey());
+    }
   }
 
   private static Map<String, LuaScript> scripts(Outcome.Found found) {
@@ -110,7 +130,7 @@ final class ScriptStore {
         .transformToUni(
             key ->
                 execute(session, new Operation.Delete(key, new Condition.Present()))
-                    .invoke(() -> seen.put(key, new Seen(Map.of(), System.nanoTime()))))
+                    .invoke(() -> remember(session, key, new Seen(Map.of(), System.nanoTime()))))
         .merge(Session.KEYS_AT_ONCE)
         .onItem()
         .ignoreAsUni();

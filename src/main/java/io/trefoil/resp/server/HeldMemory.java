@@ -8,7 +8,7 @@ import io.trefoil.service.problem.ProblemException;
 /// to the connection itself, so most commands touch no budget.
 final class HeldMemory {
 
-  private static final int SMALL = 8 << 10;
+  private static final int SMALL = 1 << 10;
 
   private Budget budget;
   private String client;

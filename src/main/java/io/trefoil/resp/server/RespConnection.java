@@ -13,6 +13,7 @@ import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.channel.Delivery;
+import io.trefoil.resp.channel.Subscriber;
 import io.trefoil.resp.codec.FramingException;
 import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.observe.LogLimit;
@@ -43,7 +44,7 @@ import org.jboss.logging.Logger;
 /// A Redis client looks for another node only when its connection closes. So the connection ends
 /// when the node has been unable to serve for a while (decision 0085). No error announces that: a
 /// client would take it for the reply to its next command, or for a protocol error.
-final class RespConnection extends ChannelInboundHandlerAdapter {
+final class RespConnection extends ChannelInboundHandlerAdapter implements Subscriber {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
   private static final LogLimit ABANDONED = new LogLimit(Duration.ofMinutes(1));
@@ -144,27 +145,38 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     this.inbox = new CommandInbox(session);
     this.pipeline = new CommandPipeline(session, table, grouping, inbox, this::step);
     this.outbox = new ReplyOutbox(channel);
-    session.onMessage(delivery -> later(() -> deliver(delivery)));
+    session.subscriptions().deliverTo(this);
   }
 
-  private void deliver(Delivery delivery) {
+  @Override
+  public void receive(Delivery delivery) {
+    later(
+        () -> {
+          if (admits(delivery)) {
+            // The confirmation of the subscription comes first.
+            pipeline.drain(outbox);
+            outbox.add(delivery.head(session.protocol()), delivery.message());
+          } else {
+            delivery.message().release();
+          }
+        });
+  }
+
+  /// Whether a message is to be sent. Ends the connection of a subscriber that may not have it.
+  private boolean admits(Delivery delivery) {
     if (phase != Phase.OPEN || !session.subscriptions().contains(delivery.topic())) {
-      return;
+      return false;
     }
     if (outbox.bytes() > MAX_UNREAD_BYTES) {
       drop();
     } else if (!session.may(delivery.channel().toRead())) {
       end(null);
-    } else {
-      // The confirmation of the subscription comes first.
-      pipeline.drain(outbox);
-      outbox.add(delivery.encoded(session.protocol()));
     }
+    return phase == Phase.OPEN;
   }
 
-  /// Ends the connection of a subscriber, because only that tells it that it has missed messages.
-  /// For any thread.
-  void messagesLost() {
+  @Override
+  public void messagesLost() {
     later(
         () -> {
           if (!session.subscriptions().isEmpty()) {
@@ -473,7 +485,8 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     }
     // Once the output is shut down, Netty holds nothing, but says that it is endlessly behind.
     long behind = channel.bytesBeforeWritable();
-    long unsent = outbox.bytes() + pipeline.replyBytes() + (behind == Long.MAX_VALUE ? 0 : behind);
+    long unsent =
+        outbox.ownBytes() + pipeline.replyBytes() + (behind == Long.MAX_VALUE ? 0 : behind);
     if (!unread.set(budget(memory.answers()), session, unsent)) {
       later(this::drop);
     }

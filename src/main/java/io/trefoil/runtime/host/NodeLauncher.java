@@ -11,6 +11,8 @@ import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfig;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.StructureCache;
@@ -36,11 +38,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +79,7 @@ public class NodeLauncher {
   private final NodeStatus status;
   private final MeterRegistry meters;
   private final OpenTelemetry telemetry;
+  private final MemoryPool pool;
 
   @GuardedBy("this")
   private final List<LogQueue> logs = new ArrayList<>();
@@ -94,12 +99,32 @@ public class NodeLauncher {
       TrefoilSettings settings,
       NodeStatus status,
       MeterRegistry meters,
-      OpenTelemetry telemetry) {
+      OpenTelemetry telemetry,
+      MemoryPool pool) {
+    this.pool = pool;
     this.telemetry = telemetry;
     this.vertx = vertx;
     this.settings = settings;
     this.status = status;
     this.meters = meters;
+  }
+
+  @Produces
+  @Singleton
+  static MemoryPool poolOfThisProcess(MeterRegistry meters) {
+    MemoryPool pool = MemoryPool.within(Runtime.getRuntime().maxMemory());
+    Gauge.builder("trefoil.pool.capacity", pool, MemoryPool::capacity)
+        .description("The heap memory for all that clients can make the node hold")
+        .baseUnit("bytes")
+        .register(meters);
+    for (MemoryUse use : MemoryUse.values()) {
+      Gauge.builder("trefoil.pool.used", pool, each -> each.used(use))
+          .description("What each kind of work has taken of that memory")
+          .baseUnit("bytes")
+          .tag("use", use.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+          .register(meters);
+    }
+    return pool;
   }
 
   /// Reads the settings. If one is wrong, the application stops before it listens.
@@ -110,12 +135,12 @@ public class NodeLauncher {
     try {
       EnvironmentCheck.check(System.getenv());
       SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
-      configuration = new SettingsReader(config, new LocalHost()).read(http());
+      configuration = new SettingsReader(config, new LocalHost()).read(http(), pool);
       logMemory(configuration.memory(), MemoryPlan.wanted(config));
     } catch (InvalidSettingException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }
-    StructureCache.limit(MemoryPlan.Share.COLLECTIONS.of(configuration.memory().heap()));
+    StructureCache.limit(configuration.memory().collections());
     status.setName(configuration.node().name());
     Gauge.builder(
             "trefoil.unencrypted.accepted",

@@ -1,19 +1,13 @@
 package io.trefoil.runtime.settings;
 
 import io.quarkus.runtime.ImageMode;
-import io.trefoil.core.model.Value;
-import io.trefoil.core.register.protocol.AdmissionSettings;
-import io.trefoil.core.register.protocol.RegisterMemory;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.lua.Sandbox;
 import io.trefoil.storage.FileDescriptors;
-import io.trefoil.wire.codec.WireLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +17,7 @@ import org.eclipse.microprofile.config.Config;
 ///
 /// @param program code, classes, compilers, stacks, and what the C library wastes
 /// @param scripts Lua's heap. It is the same in every plan: a script must end alike on all nodes
-/// @param heap Java's heap, from which each budget gets its [Share]
+/// @param heap Java's heap, most of which is the [MemoryPool]
 /// @param network Netty's buffers outside the heap
 /// @param store RocksDB's cache with its write buffers, and the [#rowCache]
 public record MemoryPlan(long program, long scripts, long heap, long network, long store) {
@@ -38,39 +32,6 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
   private static final long MIN_BYTES = 384 * MIB;
   private static final long MIN_HEAP = 96 * MIB;
   private static final Pattern SIZE = Pattern.compile("(?i)(\\d{1,7}) ?([MG])i?B?");
-
-  /// Every budget in the heap, in 48ths of it. The shares add up to more than the heap, because
-  /// work under way counts in several of them at once. Decision 0075 states the bounds of their
-  /// sums.
-  public enum Share {
-    REQUESTS(9),
-    ANSWERS(12),
-    UNAUTHENTICATED(2),
-    SUBSCRIPTIONS(6),
-    WATCHES(6),
-    /// What a replica remembers.
-    REGISTERS(12),
-    /// The batches and rounds of the proposer, and what waits for the disk.
-    WRITES(18),
-    /// A value of the largest size for each slot, since a read begins before its size is known.
-    READS(24),
-    TRANSACTIONS(12),
-    /// Three equal parts: incoming packets, outgoing data, and urgent messages.
-    PEERS(18),
-    /// Decoded collections of the Redis protocol.
-    COLLECTIONS(4);
-
-    private final int parts;
-
-    Share(int parts) {
-      this.parts = parts;
-    }
-
-    /// Its size in a heap of this size.
-    public long of(long heap) {
-      return heap * parts / 48;
-    }
-  }
 
   /// The plan of a process that has yet to get its heap.
   ///
@@ -173,23 +134,6 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
     return program + scripts + heap + network + store;
   }
 
-  /// The budget for the registers.
-  public RegisterMemory registers() {
-    return RegisterMemory.of(Share.REGISTERS.of(heap), Share.WRITES.of(heap));
-  }
-
-  /// The limits for the operations of clients. There are never more slots than the heap has room
-  /// for.
-  ///
-  /// @param slots the operator's choice; empty for a limit that adapts
-  public AdmissionSettings admission(OptionalInt slots, int maxOpen) {
-    int room = Math.toIntExact(Share.READS.of(heap) / Value.MAX_BYTES);
-    long transactions = Math.min(Share.TRANSACTIONS.of(heap), 128 * MIB);
-    return slots.isPresent()
-        ? AdmissionSettings.fixed(Math.min(slots.getAsInt(), room), maxOpen, transactions)
-        : AdmissionSettings.adaptive(room, maxOpen, transactions);
-  }
-
   /// The part of the store's memory that holds small registers: two fifths, and at most 1 GiB. It
   /// is also at most half as large as the heap, because Java by default allows direct buffers only
   /// as much memory as the heap has.
@@ -197,24 +141,15 @@ public record MemoryPlan(long program, long scripts, long heap, long network, lo
     return (int) Math.min(Math.min(store * 2 / 5, heap / 2), 1L << 30);
   }
 
-  /// The budget for watches: the change log, and what a node with watchers remembers.
-  public WatchMemory watches() {
-    return new WatchMemory(Math.min(Share.WATCHES.of(heap), WatchMemory.LARGEST.bytes()));
-  }
-
-  /// Each of the three budgets for the packets of other nodes. The largest packet must fit.
-  public long peers() {
-    return Math.max(Share.PEERS.of(heap) / 3, WireLimits.ENCRYPTED_PACKET_BYTES + MIB);
+  /// The limit of the cache of decoded collections. It needs no part of the pool, because the
+  /// garbage collector empties it before the heap is full.
+  public long collections() {
+    return heap / 12;
   }
 
   /// How many connections of clients a process serves by default. Each needs a file descriptor.
   static int connections(long heap, FileDescriptors descriptors) {
     return (int) Math.min(descriptors.forClients(), heap / (8 << 10));
-  }
-
-  /// How many of them may speak HTTP or TLS, whose buffers no budget counts.
-  public int heavyConnections() {
-    return (int) (heap / (24 << 10));
   }
 
   /// The plan as a line of the log.

@@ -85,7 +85,6 @@ public record NodeConfiguration(
         node.admission(),
         node.idempotency(),
         node.memory(),
-        node.watchMemory(),
         node.membership(),
         node.policy(),
         node.copyPolicy(),

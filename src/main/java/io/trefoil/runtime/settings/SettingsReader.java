@@ -6,9 +6,14 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.node.NodeSettings;
+import io.trefoil.core.register.protocol.AdmissionSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.storage.SyncPolicy;
@@ -17,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /// Checks the settings and converts them into a [NodeConfiguration]. An invalid value is refused
@@ -44,8 +50,9 @@ public final class SettingsReader {
   /// Reads all settings.
   ///
   /// @param http the port for clients
+  /// @param pool the memory that the node shares with its ports
   /// @throws InvalidSettingException for the first invalid value
-  public NodeConfiguration read(HttpPort http) {
+  public NodeConfiguration read(HttpPort http, MemoryPool pool) {
     LiveSetting<ClusterKeys> keys = keys();
     exposure = new Exposure(settings, machine, keys.get(), http.hasProvider());
     for (String key : List.of("quarkus.http.port", "quarkus.http.ssl-port")) {
@@ -58,7 +65,7 @@ public final class SettingsReader {
     exposure.log();
     MemoryPlan memory = MemoryPlan.ofThisProcess(config);
     return new NodeConfiguration(
-        node(http, memory),
+        node(http, pool),
         new FixedSettings(settings.cluster().partitions(), settings.ring().virtualNodes()),
         listen(),
         settings.cluster().discovery().map(text -> parse("trefoil.cluster.discovery", text)),
@@ -73,7 +80,7 @@ public final class SettingsReader {
         memory);
   }
 
-  private NodeSettings node(HttpPort http, MemoryPlan memory) {
+  private NodeSettings node(HttpPort http, MemoryPool pool) {
     Address advertised = advertise();
     requireReachable(advertised);
     return new NodeSettings(
@@ -91,15 +98,24 @@ public final class SettingsReader {
         settings.ring().virtualNodes().orElse(ClusterMap.DEFAULT_VIRTUAL_NODES),
         Math.min(settings.cluster().maxVersion().orElse(Integer.MAX_VALUE), ClusterVersion.NEWEST),
         settings.cluster().awaitRestore(),
-        memory.admission(settings.limits().operationsAtOnce(), settings.limits().openOperations()),
+        admission(pool),
         remembered(settings.idempotencyTime()),
-        memory.registers(),
-        memory.watches(),
+        RegisterMemory.of(pool),
         membership(),
         policy(),
         copyPolicy(),
         settings.slowStart(),
         Duration.ZERO);
+  }
+
+  /// There are never more slots than reads for which the pool can have room.
+  private AdmissionSettings admission(MemoryPool pool) {
+    int room = Math.toIntExact(pool.ceiling(MemoryUse.READS) / Value.MAX_BYTES);
+    int maxOpen = settings.limits().openOperations();
+    OptionalInt slots = settings.limits().operationsAtOnce();
+    return slots.isPresent()
+        ? AdmissionSettings.fixed(Math.min(slots.getAsInt(), room), maxOpen)
+        : AdmissionSettings.adaptive(room, maxOpen);
   }
 
   /// Rejects an advertised address that resolves to loopback if seeds are on other machines. This

@@ -4,6 +4,7 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Growth;
 import io.trefoil.core.map.protocol.MapPolicy;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.node.NodeSettings;
 import io.trefoil.core.register.protocol.AdmissionSettings;
@@ -11,7 +12,6 @@ import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.stabilization.protocol.CopyPolicy;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
 import java.util.List;
@@ -217,9 +217,15 @@ public record WorldSettings(
   }
 
   /// A real node has many more keys than it keeps in memory, and a scenario has few. So with every
-  /// third seed, a node keeps only two. With every fifth, it records only two pending keys.
+  /// third seed, a node keeps only two. With every fifth, it records only two pending keys. With
+  /// every seventh, its pool is exhausted, so that each use has only its guarantee.
   private RegisterMemory memory() {
-    RegisterMemory usual = RegisterMemory.DEFAULT;
+    long heap = 192 << 20;
+    if (production) {
+      return RegisterMemory.of(MemoryPool.within(heap));
+    }
+    var usual =
+        RegisterMemory.of(seed % 7 == 0 ? new MemoryPool(heap, 0) : MemoryPool.within(heap));
     RegisterMemory memory = seed % 3 == 0 ? usual.withCachedRegisters(2) : usual;
     return seed % FEW_PENDING_EVERY == 0 ? memory.withPendingKeys(2) : memory;
   }
@@ -242,8 +248,7 @@ public record WorldSettings(
         host.awaitsRestore,
         AdmissionSettings.DEFAULT,
         idempotency(),
-        production ? RegisterMemory.DEFAULT : memory(),
-        WatchMemory.LARGEST,
+        memory(),
         MembershipSettings.DEFAULT,
         host.policy.orElse(policy),
         copyPolicy,

@@ -1,5 +1,6 @@
 package io.trefoil.transport.message;
 
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.wire.packet.ClusterKeys;
@@ -17,8 +18,7 @@ import java.util.function.Supplier;
 /// @param run its boot counter
 /// @param keys the keys that encrypt packets (`trefoil.peer.keys`); they can change at any time
 /// @param cipher what this node encrypts with
-/// @param memoryBytes the limit for each of three kinds of memory: packets that have arrived in
-///   part, data that waits to be sent on streams, and urgent messages that wait there
+/// @param memory for packets that have arrived in part, and those that wait to be sent on streams
 /// @param streams how many streams others may open
 public record TransportSettings(
     Address listen,
@@ -28,5 +28,5 @@ public record TransportSettings(
     long run,
     Supplier<ClusterKeys> keys,
     PeerCipher cipher,
-    long memoryBytes,
+    MemoryPool memory,
     int streams) {}

@@ -1,5 +1,6 @@
 package io.trefoil.transport.stream;
 
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.transport.message.PacketReceiver;
 import io.trefoil.transport.message.TransportCounters;
@@ -28,23 +29,22 @@ public final class IncomingStreams {
 
   private final PacketReceiver packetReceiver;
   private final TransportCounters transportCounters;
-  private final long mostBytes;
+  private final Allowance memory;
   private final int mostStreams;
   private final Map<NetSocket, IncomingStream> streams = new LinkedHashMap<>();
-  private long partialBytes;
 
   /// @param packetReceiver takes the packets
-  /// @param mostBytes the most memory for packets that have arrived in part
+  /// @param memory for packets that have arrived in part
   /// @param mostStreams the most streams; each peer keeps at most one open
   public IncomingStreams(
       PacketReceiver packetReceiver,
       TransportCounters transportCounters,
-      long mostBytes,
+      Allowance memory,
       int mostStreams) {
     this.mostStreams = mostStreams;
     this.packetReceiver = packetReceiver;
     this.transportCounters = transportCounters;
-    this.mostBytes = mostBytes;
+    this.memory = memory;
   }
 
   /// Someone has opened a stream.
@@ -70,16 +70,16 @@ public final class IncomingStreams {
   private void forget(NetSocket socket) {
     IncomingStream stream = streams.remove(socket);
     if (stream != null) {
-      partialBytes -= stream.partialBytes();
+      memory.giveBack(stream.partialBytes());
     }
   }
 
   private void read(NetSocket socket, IncomingStream stream, Buffer bytes) {
     if (streams.containsKey(socket)) {
-      partialBytes -= stream.partialBytes();
+      long before = stream.partialBytes();
       boolean wasOpen = stream.isOpen();
       stream.read(bytes);
-      partialBytes += stream.partialBytes();
+      memory.take(stream.partialBytes() - before);
       if (!wasOpen && stream.isOpen()) {
         closeQuietest(stream.sender());
       }
@@ -91,7 +91,7 @@ public final class IncomingStreams {
   /// packet began longest ago. Real peers send a packet in one go, so the slowest senders are the
   /// least likely to be peers.
   private void closeSlowest() {
-    if (partialBytes <= mostBytes) {
+    if (!memory.isUsedUp()) {
       return;
     }
     List<NetSocket> slowest =
@@ -100,7 +100,7 @@ public final class IncomingStreams {
             .sorted(Comparator.comparingLong(each -> each.getValue().packetSince()))
             .map(Map.Entry::getKey)
             .toList();
-    for (int i = 0; i < slowest.size() && partialBytes > mostBytes; i++) {
+    for (int i = 0; i < slowest.size() && memory.isUsedUp(); i++) {
       close(slowest.get(i), "too-slow");
     }
   }

@@ -1,13 +1,16 @@
 package io.trefoil.transport.stream;
 
-import io.trefoil.core.model.Allowance;
+import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 
 /// The memory for the queues of all outgoing streams. Urgent messages have their own, so that data
 /// cannot take it.
 public record SendBudgets(Allowance urgent, Allowance data) {
 
-  /// Two budgets of this size each.
-  public static SendBudgets of(long bytes) {
-    return new SendBudgets(new Allowance(bytes), new Allowance(bytes));
+  /// The two allowances of a pool.
+  public static SendBudgets of(MemoryPool pool) {
+    return new SendBudgets(
+        pool.open(MemoryUse.OUTGOING_URGENT), pool.open(MemoryUse.OUTGOING_DATA));
   }
 }

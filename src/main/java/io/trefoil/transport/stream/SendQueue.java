@@ -1,6 +1,6 @@
 package io.trefoil.transport.stream;
 
-import io.trefoil.core.model.Allowance;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.transport.message.OutgoingMessage;
 import io.trefoil.transport.message.PacketBatch;
 import java.util.ArrayDeque;

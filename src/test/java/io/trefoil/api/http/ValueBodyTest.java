@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Vertx;
@@ -31,7 +32,7 @@ class ValueBodyTest {
   private static final int MEMORY = 4 * MIB;
 
   private final Vertx vertx = Vertx.vertx();
-  private final Budget memory = Budget.ofBytes("uploads", 2 * MEMORY);
+  private final Budget memory = Budget.ofBytes("uploads", new Allowance(2 * MEMORY));
   private final List<Socket> clients = new ArrayList<>();
   private HttpServer server;
   private Duration time = Duration.ofMinutes(5);

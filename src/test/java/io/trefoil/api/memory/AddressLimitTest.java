@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.runtime.observe.ClientConnections;
+import io.trefoil.service.Budget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +26,7 @@ class AddressLimitTest {
 
   private static final int NO_PORT = 0;
 
-  private AddressLimit limit = new AddressLimit(4, 100, NO_PORT, NO_PORT);
+  private AddressLimit limit = new AddressLimit(4, roomFor(100), NO_PORT, NO_PORT);
   private final NioEventLoopGroup loops = new NioEventLoopGroup(1);
   private final List<NioSocketChannel> accepted = new ArrayList<>();
   private ServerSocketChannel server;
@@ -39,6 +41,11 @@ class AddressLimitTest {
   void close() throws IOException {
     server.close();
     loops.shutdownGracefully();
+  }
+
+  private static Budget roomFor(int heavy) {
+    return Budget.ofEqualParts(
+        "connections", new Allowance(heavy * AddressLimit.HEAVY_BYTES * 3 / 2));
   }
 
   private void connect(Socket client) throws IOException {
@@ -58,7 +65,8 @@ class AddressLimitTest {
   @Test
   void peersAreNotCounted() throws IOException {
     limit =
-        new AddressLimit(1, 100, ((InetSocketAddress) server.getLocalAddress()).getPort(), NO_PORT);
+        new AddressLimit(
+            1, roomFor(100), ((InetSocketAddress) server.getLocalAddress()).getPort(), NO_PORT);
     try (Socket first = new Socket();
         Socket second = new Socket()) {
       connect(first);
@@ -78,7 +86,8 @@ class AddressLimitTest {
         Socket first = new Socket();
         Socket second = new Socket()) {
       limit =
-          new AddressLimit(1, 100, NO_PORT, isForHealth ? other.socket().getLocalPort() : NO_PORT);
+          new AddressLimit(
+              1, roomFor(100), NO_PORT, isForHealth ? other.socket().getLocalPort() : NO_PORT);
       connect(first);
       listen();
       connect(second);
@@ -89,7 +98,7 @@ class AddressLimitTest {
   @ParameterizedTest
   @CsvSource({"false, 1", "true, 2"})
   void lightConnectionsNeedNoRoomForHeads(boolean isLight, int open) throws IOException {
-    limit = new AddressLimit(100, 1, NO_PORT, NO_PORT);
+    limit = new AddressLimit(100, roomFor(1), NO_PORT, NO_PORT);
     ClientConnections.setLightPort(isLight ? server.socket().getLocalPort() : NO_PORT);
     try (Socket first = new Socket();
         Socket second = new Socket()) {
@@ -117,7 +126,7 @@ class AddressLimitTest {
 
   @Test
   void clientsOfManyAddressesHaveALimitTogether() throws IOException {
-    limit = new AddressLimit(2, 100, NO_PORT, NO_PORT);
+    limit = new AddressLimit(2, roomFor(100), NO_PORT, NO_PORT);
     List<Socket> clients = new ArrayList<>();
     try {
       for (int i = 1; i <= 4; i++) {

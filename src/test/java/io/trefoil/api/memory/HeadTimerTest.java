@@ -13,6 +13,7 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.service.Budget;
 import io.vertx.core.http.HttpServerOptions;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +75,7 @@ class HeadTimerTest {
     void eachHeadHasItsOwnTime() {
       channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
       receive("GET / HTTP/1.1\r\nContent-Length: 1\r\n\r\n");
-      RequestsAhead.install(channel, Budget.ofBytes("test", 1 << 20), "a");
+      RequestsAhead.install(channel, Budget.ofBytes("test", new Allowance(1 << 20)), "a");
       receive("x");
       for (int request = 0; request < 3; request++) {
         channel.writeOutbound(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -88,7 +89,7 @@ class HeadTimerTest {
 
     @Test
     void requestsDoNotWaitForEverBehindAnAnswerWithoutAnEnd() {
-      Budget budget = Budget.ofBytes("test", 1 << 20);
+      Budget budget = Budget.ofBytes("test", new Allowance(1 << 20));
       int almost = (int) RequestsAhead.MAX_WAIT.toSeconds() - 1;
       channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
       RequestsAhead.install(channel, budget, "a");
@@ -104,8 +105,8 @@ class HeadTimerTest {
 
     @Test
     void waitingRequestsCountForTheClientOnceItIsKnown() {
-      Budget unknown = Budget.ofBytes("test", 1 << 20);
-      Budget known = Budget.ofBytes("test", 1 << 20);
+      Budget unknown = Budget.ofBytes("test", new Allowance(1 << 20));
+      Budget known = Budget.ofBytes("test", new Allowance(1 << 20));
       channel.pipeline().addLast(RequestsAhead.SERVER, new ChannelInboundHandlerAdapter());
       RequestsAhead.install(channel, unknown, "address");
       receive("GET / HTTP/1.1\r\n\r\n");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.util.internal.PlatformDependent;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.service.ClientMemory;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.Future;
@@ -50,7 +51,7 @@ class UnreadAnswersTest {
       "GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
   private final Vertx vertx = Vertx.vertx();
-  private final ClientMemory memory = ClientMemory.of(8L * SHARE);
+  private final ClientMemory memory = ClientMemory.of(TestPools.ofHeap(8L * SHARE));
   private volatile UnreadAnswers answers = new UnreadAnswers(memory, WaitLimit.MAX_WAIT);
   private volatile boolean isRefusable = true;
   private final Buffer value = Buffer.buffer(new byte[ANSWER]);
@@ -248,7 +249,8 @@ class UnreadAnswersTest {
   @Test
   void aClientThatSendsTooManyRequestsAheadIsCutOff() throws Exception {
     UnreadAnswers small =
-        new UnreadAnswers(ClientMemory.of(24 * 200 * RequestsAhead.REQUEST_BYTES));
+        new UnreadAnswers(
+            ClientMemory.of(TestPools.ofHeap(24 * 200 * RequestsAhead.REQUEST_BYTES)));
     HttpServer silent =
         await(
             vertx

@@ -20,7 +20,8 @@ class FairLimiterTest {
   private final FairLimiter<String> limiter =
       new FairLimiter<>(
           new AdaptiveLimit(Duration.ofSeconds(1), 1, 1, 1),
-          work -> work.endsWith("large") ? 64 : 1);
+          work -> work.endsWith("large") ? 64 : 1,
+          () -> true);
 
   private FairLimiter<String>.Ticket running;
   private FairLimiter<String>.Ticket light;

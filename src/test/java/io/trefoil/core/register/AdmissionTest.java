@@ -62,7 +62,7 @@ class AdmissionTest extends RegisterScript {
 
   @BeforeEach
   void limit() {
-    network.admission = AdmissionSettings.fixed(2, 100, 8 << 20);
+    network.admission = AdmissionSettings.fixed(2, 100);
     network.site(NODE).start();
   }
 
@@ -159,7 +159,7 @@ class AdmissionTest extends RegisterScript {
   /// One write at a time has taken 20 ms, so the third of a crowd can be expected to take 60.
   @Test
   void theFirstOperationsOfACrowdGetMoreTimeBeforeAnyHasBeenSlow() {
-    network.admission = AdmissionSettings.fixed(100, 100, 50 << 20);
+    network.admission = AdmissionSettings.fixed(100, 100);
     network.site(NODE).start();
     for (int i = 0; i < 40; i++) {
       long number = network.ask(NODE, put("alone"));

@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.MachineNetwork.Packet;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
+import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
@@ -76,6 +79,29 @@ class BoundedMemoryTest {
         40, network.outcomes.values().stream().filter(Outcome.Done.class::isInstance).count());
   }
 
+  @Test
+  void onlyTheGuaranteedReadsRunWhileThePoolIsExhausted() {
+    network = new RegisterNetwork(4, Rule.ALL, () -> RegisterMemory.of(TestPools.exhausted()));
+    for (int i = 0; i < 20; i++) {
+      network.ask(3, new Operation.Get(key(i), Consistency.LINEARIZABLE));
+    }
+    assertEquals(4, network.machine(3).openOperations());
+    network.run(1_000);
+    assertEquals(
+        20, network.outcomes.values().stream().filter(Outcome.Found.class::isInstance).count());
+  }
+
+  @Test
+  void largeValuesAreWrittenWhileThePoolIsExhausted() {
+    network = new RegisterNetwork(4, Rule.ALL, () -> RegisterMemory.of(TestPools.exhausted()));
+    for (int i = 0; i < 20; i++) {
+      network.ask(3, putLarge(i % 4));
+      network.run(100);
+    }
+    assertEquals(
+        20, network.outcomes.values().stream().filter(Outcome.Done.class::isInstance).count());
+  }
+
   /// Each of these small requests makes a round with a large value.
   @Test
   void roundsOnLargeValuesWaitForEachOther() {
@@ -95,7 +121,9 @@ class BoundedMemoryTest {
 
   @Test
   void tombstonesWithOutcomesGoAlthoughFewRegistersFitInMemory() {
-    network = new RegisterNetwork(4, Rule.ALL, 3 * 2_000);
+    network =
+        new RegisterNetwork(
+            4, Rule.ALL, () -> RegisterMemory.of(TestPools.large()).withCachedRegisters(2));
     for (int i = 0; i < KEYS; i++) {
       Operation delete = new Operation.Delete(key(i), new Condition.Always());
       network.ask(3, new Request(delete, Request.Ack.QUORUM, i + 1L, 2_000));

@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Register machines with one partition and without links. Writes are durable at once.
 final class RegisterNetwork extends PulsedNetwork {
@@ -52,25 +54,31 @@ final class RegisterNetwork extends PulsedNetwork {
   boolean areDisksFull;
 
   /// The admission of nodes that start from now on. By default no operation of a script waits.
-  AdmissionSettings admission = AdmissionSettings.fixed(10_000, 100, 128 << 20);
+  AdmissionSettings admission = AdmissionSettings.fixed(10_000, 100);
+
+  /// The memory of nodes that start from now on.
+  Supplier<RegisterMemory> memory;
 
   final ToyInterpreter interpreter = new ToyInterpreter();
 
   private final Set<Rule> rules;
-  private final long memoryBytes;
   private final List<Site> sites = new ArrayList<>();
   private final Set<NodeId> unreachable = new LinkedHashSet<>();
   private long numbers;
 
   /// Nodes from 0 on, all of which run; the first three vote.
   RegisterNetwork(int nodes, Set<Rule> rules) {
-    this(nodes, rules, RegisterMemory.DEFAULT.bytes());
+    this(nodes, rules, 128 << 20);
   }
 
   /// The same with other memory for the registers of a node.
   RegisterNetwork(int nodes, Set<Rule> rules, long memoryBytes) {
+    this(nodes, rules, () -> RegisterMemory.of(TestPools.ofHeap(4 * memoryBytes)));
+  }
+
+  RegisterNetwork(int nodes, Set<Rule> rules, Supplier<RegisterMemory> memory) {
     super(1);
-    this.memoryBytes = memoryBytes;
+    this.memory = memory;
     this.rules = rules;
     for (int node = 0; node < nodes; node++) {
       sites.add(new Site(node));
@@ -182,7 +190,7 @@ final class RegisterNetwork extends PulsedNetwork {
               admission,
               RegisterSettings.DEFAULT_COLLECT_AFTER,
               RegisterSettings.DEFAULT_IDEMPOTENCY,
-              RegisterMemory.of(memoryBytes, memoryBytes / 2 * 3),
+              memory.get(),
               List.copyOf(replicas.values()),
               interpreter,
               rules);

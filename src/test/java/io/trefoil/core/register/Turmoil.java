@@ -5,6 +5,7 @@ import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
@@ -397,7 +398,7 @@ final class Turmoil extends PulsedNetwork {
               AdmissionSettings.DEFAULT,
               Duration.ofMillis(1),
               IDEMPOTENCY,
-              RegisterMemory.DEFAULT,
+              RegisterMemory.of(TestPools.large()),
               replicas,
               new ToyInterpreter(),
               rules);

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.WaitLimit;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.MemoryUse;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.operation.Operation;
@@ -18,6 +20,7 @@ import io.trefoil.core.operation.TransactionStep.Commit;
 import io.trefoil.core.operation.TransactionStep.Lock;
 import io.trefoil.core.operation.TransactionStep.Release;
 import io.trefoil.core.register.protocol.AdmissionSettings;
+import io.trefoil.core.register.protocol.RegisterMemory;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -124,7 +127,7 @@ class WaitingTransactionsTest extends TransactionScript {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void transactionsThatWaitForALockLeaveTheirSlotsToOthers(boolean mayWrite) {
-    network.admission = AdmissionSettings.fixed(1, 100, 8 << 20);
+    network.admission = AdmissionSettings.fixed(1, 100);
     network.site(3).start();
     holdB();
     write(add(A, 0), ALL); // Node 3 learns how soon the proposer answers.
@@ -150,7 +153,7 @@ class WaitingTransactionsTest extends TransactionScript {
 
   @Test
   void theQueueOfTransactionsIsLimited() {
-    network.admission = AdmissionSettings.fixed(10_000, 10_000, 128 << 20);
+    network.admission = AdmissionSettings.fixed(10_000, 10_000);
     network.site(3).start();
     for (int i = 0; i < 1 + 1_024; i++) {
       network.ask(3, transfer(1));
@@ -164,7 +167,8 @@ class WaitingTransactionsTest extends TransactionScript {
   /// An attempt goes on waiting for its lock, and refers to its transaction meanwhile.
   @Test
   void transactionsThatHaveTimedOutCountUntilTheirAttemptsHaveEnded() {
-    network.admission = AdmissionSettings.fixed(8, 100, 8 << 20);
+    network.admission = AdmissionSettings.fixed(8, 100);
+    network.memory = () -> RegisterMemory.of(TestPools.with(MemoryUse.TRANSACTIONS, 8 << 20));
     network.site(3).start();
     Outcome refused = new Outcome.NotDone(new Outcome.Reason.Overloaded());
     for (int i = 0; i < 8; i++) {

@@ -10,11 +10,11 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
 import io.trefoil.core.watch.protocol.WatchPosition;
@@ -45,7 +45,7 @@ class FilteredLogsTest extends WatchFixture {
 
   @BeforeEach
   void start() {
-    var settings = new WatchSettings(1, new WatchMemory(LOG_CHANGES * 256 * 4), Rule.ALL);
+    var settings = new WatchSettings(1, TestPools.ofHeap(8L * LOG_CHANGES * 256 * 4), Rule.ALL);
     for (int node = 1; node <= 3; node++) {
       servers.add(new ChangeServer(settings, replicas, () -> 1));
     }

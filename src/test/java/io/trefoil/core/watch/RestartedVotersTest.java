@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.operation.WatchEvent;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import io.trefoil.core.watch.protocol.WatchPosition.Mark;
@@ -227,7 +227,7 @@ class RestartedVotersTest extends WatchFixture {
   /// The log of node 2 is short, and is read first. Its change waits for the end of the other log.
   @Test
   void aLongHistoryDoesNotPushNewerChangesOutOfMemory() {
-    memory = new WatchMemory(100_000);
+    memory = TestPools.ofHeap(8L * 100_000);
     machine = machine(Rule.ALL);
     watch(1, Optional.of("1.0000000000000002-1-0.0000000000000003-1-500"));
     answer(2, 1, 1, List.of(change("a", 501)));
@@ -243,7 +243,7 @@ class RestartedVotersTest extends WatchFixture {
 
   @Test
   void watchersResyncWhenTheUndecidedChangesExceedTheMemory() {
-    memory = new WatchMemory(100_000);
+    memory = TestPools.ofHeap(8L * 100_000);
     machine = machine(Rule.ALL);
     begin();
 

@@ -8,6 +8,8 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -47,7 +49,7 @@ abstract class WatchFixture {
   final List<Event.OfWatch> events = new ArrayList<>();
   ReplicaSet voters = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
   OnePartition directory = () -> voters;
-  WatchMemory memory = WatchMemory.LARGEST;
+  MemoryPool memory = TestPools.large();
   WatchMachine machine = machine(Rule.ALL);
   long nanos;
   final Map<NodeId, WatchMessage.Follow> questions = new HashMap<>();

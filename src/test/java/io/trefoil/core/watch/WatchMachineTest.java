@@ -14,6 +14,7 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.table.HeldKey;
@@ -22,7 +23,6 @@ import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.WatchAlarm;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchPosition;
 import java.util.ArrayList;
@@ -356,7 +356,7 @@ class WatchMachineTest extends WatchFixture {
   /// More than are kept.
   @Test
   void anOldChangeThatIsForgottenHoldsNoPositionBack() {
-    memory = new WatchMemory(100_000);
+    memory = TestPools.ofHeap(8L * 100_000);
     machine = machine(Rule.ALL);
     int kept = 100;
     watch(1, Optional.empty());
@@ -463,7 +463,7 @@ class WatchMachineTest extends WatchFixture {
   /// The log of node 3 always comes last, so the other two are the quorum.
   @Test
   void aWatcherThatMissedAForgottenChangeResyncs() {
-    memory = new WatchMemory(100_000);
+    memory = TestPools.ofHeap(8L * 100_000);
     machine = machine(Rule.ALL);
     int kept = 100;
     begin();

@@ -11,6 +11,8 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Version;
@@ -22,7 +24,6 @@ import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.watch.protocol.ReplicaStatus;
 import io.trefoil.core.watch.protocol.WatchAlarm;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchSettings;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class WatchRun {
 
   WatchRun(long seed) {
     random = new Random(seed * 0x9e3779b97f4a7c15L);
-    var memory = new WatchMemory(List.of(40_000, 200_000, 10_000_000).get(random.nextInt(3)));
+    var memory = TestPools.ofHeap(8L * List.of(40_000, 200_000, 10_000_000).get(random.nextInt(3)));
     voters = IntStream.rangeClosed(1, 3).mapToObj(id -> new Voter(id, memory)).toList();
   }
 
@@ -159,7 +160,7 @@ final class WatchRun {
     final Map<WatchAlarm, Long> alarms = new HashMap<>();
     final int delayMillis = random.nextInt(3) == 0 ? 400 : 5;
 
-    Voter(int number, WatchMemory memory) {
+    Voter(int number, MemoryPool memory) {
       var set = ReplicaSet.of(1, List.of(new NodeId(1), new NodeId(2), new NodeId(3)));
       OnePartition directory = () -> set;
       id = new NodeId(number);

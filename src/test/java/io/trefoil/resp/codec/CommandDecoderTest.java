@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.redis.Bytes;
 import io.trefoil.service.Budget;
 import io.trefoil.service.problem.ProblemKind;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandDecoderTest {
 
-  private final Budget uploads = Budget.ofBytes("uploads", 200_000);
+  private final Budget uploads = Budget.ofBytes("uploads", new Allowance(200_000));
 
   private CommandDecoder decoder(boolean isUnauthenticated) {
     return new CommandDecoder(

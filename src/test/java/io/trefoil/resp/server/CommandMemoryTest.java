@@ -3,6 +3,7 @@ package io.trefoil.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,20 @@ class CommandMemoryTest extends TestPort {
 
     assertTrue(held >= LONG_SCRIPT.length(), held + " bytes");
     assertEquals(60_000, client.read().length());
+  }
+
+  @Test
+  void theCacheOfScriptsIsLimited() throws IOException {
+    RawResp client = start();
+    Allowance cache = services.memory().scripts();
+    long room = cache.room();
+    for (int i = 0; i < 250; i++) {
+      client.expect("SCRIPT EXISTS " + client.ask("SCRIPT LOAD " + LONG_SCRIPT + "--" + i), "[:1]");
+    }
+
+    assertTrue(cache.used() > room / 2 && cache.used() <= room, cache.used() + " bytes");
+    client.expect("SCRIPT FLUSH", "+OK");
+    assertEquals(0, cache.used());
   }
 
   /// Each SCRIPT EXISTS reads the script again, so each EVALSHA has a copy of its own.

@@ -9,11 +9,14 @@ import io.trefoil.core.operation.BroadcastResult;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.resp.RawResp;
+import io.trefoil.resp.channel.Topic;
 import io.trefoil.runtime.access.TokenTable;
 import io.trefoil.runtime.view.Readiness;
+import io.trefoil.service.Budget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -65,6 +68,40 @@ class PubSubTest extends TestPort {
           assertTrue(reading.read().endsWith(LARGE + "]"));
           return receivers.equals(":1");
         });
+    await(() -> services.memory().answers().used() == 0);
+  }
+
+  /// With a copy for each pattern, this would need 200 MiB, and the budget has 40.
+  @Test
+  void aMessageIsHeldOnceHoweverManyReceiveIt() throws IOException {
+    RawResp publisher = start();
+    List<RawResp> subscribers = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      subscribers.add(connect());
+      subscribers.getLast().ask("PSUBSCRIBE [n" + i + "]ews");
+    }
+    String message = "m".repeat(1 << 20);
+    publisher.expect("PUBLISH news " + message, ":200");
+
+    assertTrue(services.memory().answers().used() < 2 << 20);
+    for (RawResp subscriber : subscribers) {
+      assertTrue(subscriber.read().endsWith(", news, " + message + "]"));
+    }
+    await(() -> services.memory().answers().used() == 0);
+  }
+
+  @Test
+  void aSubscriberIsDisconnectedIfThereIsNoMemoryForItsMessage() throws IOException {
+    RawResp subscriber = start();
+    subscriber.ask("SUBSCRIBE c");
+    Budget answers = services.memory().answers();
+    Budget.Hold others = answers.open("others");
+    others.count(answers.capacity());
+
+    assertEquals(
+        1, services.broker().deliver(new Topic(Topic.Kind.CHANNEL, Bytes.of("c")), Bytes.of("m")));
+    others.close();
+    assertEquals(RawResp.CLOSED, subscriber.read());
   }
 
   @Test
@@ -101,6 +138,9 @@ class PubSubTest extends TestPort {
     client.expect(
         "PSUBSCRIBE" + many + "; PSUBSCRIBE a",
         "-NOTDONE *subscription-memory*; [psubscribe, a, :1]");
+    for (String command : List.of("SUBSCRIBE", "PUNSUBSCRIBE")) {
+      client.expect(command + " c".repeat(50_001), "-ERR A command names at most 50000 channels*");
+    }
   }
 
   @Test

@@ -4,19 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.core.model.Value;
-import io.trefoil.core.operation.Operation;
-import io.trefoil.core.register.protocol.AdmissionSettings;
-import io.trefoil.runtime.settings.MemoryPlan.Share;
 import io.trefoil.storage.FileDescriptors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -97,73 +90,19 @@ class MemoryPlanTest {
     assertEquals(32 << 20, MemoryPlan.of(512 << 20, false, false).rowCache());
   }
 
-  /// The bounds of decision 0075. A new share must find its room within them.
-  @ParameterizedTest
-  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-  void theSharesOfEveryHeapStayWithinTheirBounds(boolean isNative, boolean isDataInHeap) {
-    assertWithinBounds(USUAL.withHeap(96 << 20));
-    for (long total = 384 << 20; total < 1L << 40; total += total / 7) {
-      assertWithinBounds(MemoryPlan.of(total, isNative, isDataInHeap));
-    }
-  }
-
-  private static void assertWithinBounds(MemoryPlan plan) {
-    var lasting =
-        EnumSet.of(
-            Share.REQUESTS,
-            Share.ANSWERS,
-            Share.UNAUTHENTICATED,
-            Share.SUBSCRIPTIONS,
-            Share.WATCHES,
-            Share.REGISTERS);
-    for (var slots :
-        List.of(
-            OptionalInt.empty(), OptionalInt.of(1), OptionalInt.of(256), OptionalInt.of(1 << 20))) {
-      AdmissionSettings admission = plan.admission(slots, 10_000);
-      long kept = lasting.stream().mapToLong(share -> given(share, plan, admission)).sum();
-      long underWay =
-          EnumSet.complementOf(lasting).stream()
-                  .mapToLong(share -> given(share, plan, admission))
-                  .sum()
-              + (long) plan.watches().values() * Value.MAX_BYTES;
-
-      assertTrue(kept <= plan.heap(), plan::toString);
-      assertTrue(underWay <= 2 * plan.heap(), plan::toString);
-      assertTrue(admission.transactionBytes() <= plan.heap() / 4, plan::toString);
-      assertTrue(admission.transactionBytes() >= 2L * Operation.Transaction.MAX_READ_BYTES);
-    }
-  }
-
-  /// What the user of a share really gets, with its upper and lower limits.
-  private static long given(Share share, MemoryPlan plan, AdmissionSettings admission) {
-    return switch (share) {
-      case REQUESTS, ANSWERS, UNAUTHENTICATED, SUBSCRIPTIONS, COLLECTIONS -> share.of(plan.heap());
-      case WATCHES -> plan.watches().bytes();
-      case REGISTERS -> plan.registers().bytes();
-      case WRITES -> plan.registers().writeBytes();
-      case READS -> (long) admission.maxSlots() * Value.MAX_BYTES;
-      case TRANSACTIONS -> admission.transactionBytes();
-      case PEERS -> 3 * plan.peers();
-    };
-  }
-
   @Test
   void manyOperationsAtOnceTakeNoMoreMemory() {
     var node =
         SettingsReaderTest.read(
             "127.0.0.1", Map.of("trefoil.limits.operations-at-once", "1048576"));
-    var usual = SettingsReaderTest.read("127.0.0.1", Map.of());
 
-    assertEquals(
-        usual.node().admission().transactionBytes(), node.node().admission().transactionBytes());
-    assertTrue(node.node().admission().maxSlots() <= node.memory().heap() / (2 << 20));
+    assertEquals(96, node.node().admission().maxSlots());
   }
 
-  /// One address may have half of each.
+  /// One address may have half of them.
   @Test
-  void thereIsRoomFor10000RedisAnd1000HttpClientsIfDescriptorsAllow() {
+  void thereIsRoomFor10000ClientsIfDescriptorsAllow() {
     assertTrue(MemoryPlan.connections(USUAL.heap(), new FileDescriptors(65_536)) / 2 > 11_000);
-    assertTrue(USUAL.heavyConnections() / 2 > 1_000);
     assertEquals(384, MemoryPlan.connections(USUAL.heap(), new FileDescriptors(1_024)));
   }
 

@@ -12,6 +12,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.membership.protocol.MembershipSettings;
+import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.ring.Partitions;
@@ -359,6 +360,6 @@ class SettingsReaderTest {
             .withMapping(TrefoilSettings.class)
             .withDefaultValues(given)
             .build();
-    return new SettingsReader(settings, machine).read(http);
+    return new SettingsReader(settings, machine).read(http, MemoryPool.within(192 << 20));
   }
 }

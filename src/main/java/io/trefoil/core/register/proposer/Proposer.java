@@ -2,7 +2,8 @@ package io.trefoil.core.register.proposer;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Allowance;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
@@ -55,15 +56,13 @@ public final class Proposer {
   /// When this process started, on the monotonic clock.
   private long startedMillis;
 
-  /// @param memoryBytes about how much memory waiting batches may take. The values of running and
-  ///   lingering rounds may take as much again
-  public Proposer(ProposerContext context, long memoryBytes) {
+  public Proposer(ProposerContext context, MemoryPool memory) {
     this.context = context;
     this.shared =
         new KeyQueue.Shared(
-            new Allowance(memoryBytes),
-            new Allowance(memoryBytes / 2),
-            new Allowance(memoryBytes / 2),
+            memory.open(MemoryUse.BATCHES),
+            memory.open(MemoryUse.ROUNDS),
+            memory.open(MemoryUse.LINGERING),
             new SlowLane(),
             new LockMonitor(context),
             new Term.Ended(),

@@ -8,11 +8,10 @@ package io.trefoil.core.register.protocol;
 ///   takes more memory and makes each operation slower
 /// @param maxOpen the most operations that may have begun and have no answer, including those that
 ///   have given up their slots. Further ones are refused as overloaded
-/// @param transactionBytes the memory for what running transactions hold and fetch
-public record AdmissionSettings(int minSlots, int maxSlots, int maxOpen, long transactionBytes) {
+public record AdmissionSettings(int minSlots, int maxSlots, int maxOpen) {
 
   /// About the settings of a node with the default memory.
-  public static final AdmissionSettings DEFAULT = adaptive(88, 10_000, 44 << 20);
+  public static final AdmissionSettings DEFAULT = adaptive(88, 10_000);
 
   private static final int MIN_SLOTS = 4;
   private static final int MAX_SLOTS = 256;
@@ -20,13 +19,12 @@ public record AdmissionSettings(int minSlots, int maxSlots, int maxOpen, long tr
   /// A limit that adapts to the speed of the cluster.
   ///
   /// @param room the number of slots for which there is memory
-  public static AdmissionSettings adaptive(int room, int maxOpen, long transactionBytes) {
-    return new AdmissionSettings(
-        MIN_SLOTS, Math.clamp(room, MIN_SLOTS, MAX_SLOTS), maxOpen, transactionBytes);
+  public static AdmissionSettings adaptive(int room, int maxOpen) {
+    return new AdmissionSettings(MIN_SLOTS, Math.clamp(room, MIN_SLOTS, MAX_SLOTS), maxOpen);
   }
 
   /// A limit that does not adapt.
-  public static AdmissionSettings fixed(int slots, int maxOpen, long transactionBytes) {
-    return new AdmissionSettings(slots, slots, maxOpen, transactionBytes);
+  public static AdmissionSettings fixed(int slots, int maxOpen) {
+    return new AdmissionSettings(slots, slots, maxOpen);
   }
 }

@@ -1,5 +1,6 @@
 package io.trefoil.core.register.replica;
 
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Key;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,7 +12,7 @@ import java.util.Set;
 final class PackedKeys {
 
   private final Map<Integer, Pack> packs = new LinkedHashMap<>();
-  private long freeCharacters;
+  private final Allowance memory;
 
   private static final class Pack {
     /// Each key, preceded by two characters that hold its length. Both are below 256, so that the
@@ -20,21 +21,22 @@ final class PackedKeys {
 
     /// The latest time with which a key was added.
     long lastNanos = Long.MIN_VALUE;
+
+    long bytes;
   }
 
-  /// @param capacityBytes the approximate memory limit. A third of it is reserved for the spare
-  ///   capacity of the string builders
-  PackedKeys(long capacityBytes) {
-    this.freeCharacters = capacityBytes / 3 * 2;
+  PackedKeys(Allowance memory) {
+    this.memory = memory;
   }
 
   void add(int partition, Key key, long nanos) {
-    if (freeCharacters > 0) {
+    int length = key.text().length();
+    int bytes = (2 + length) * 3 / 2; // A string builder has spare capacity.
+    if (memory.tryTake(bytes)) {
       Pack pack = packs.computeIfAbsent(partition, _ -> new Pack());
-      int length = key.text().length();
       pack.text.append((char) (length >> 8)).append((char) (length & 0xff)).append(key.text());
       pack.lastNanos = Math.max(pack.lastNanos, nanos);
-      freeCharacters -= 2 + length;
+      pack.bytes += bytes;
     }
   }
 
@@ -56,7 +58,7 @@ final class PackedKeys {
   void clear(int partition, long untilNanos) {
     Pack pack = packs.get(partition);
     if (pack != null && pack.lastNanos <= untilNanos) {
-      freeCharacters += packs.remove(partition).text.length();
+      memory.giveBack(packs.remove(partition).bytes);
     }
   }
 }

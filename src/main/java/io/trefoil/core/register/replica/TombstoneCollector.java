@@ -1,5 +1,6 @@
 package io.trefoil.core.register.replica;
 
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
@@ -24,9 +25,6 @@ public final class TombstoneCollector {
   /// The approximate memory of one queued tombstone, apart from its key.
   private static final int ENTRY_BYTES = 200;
 
-  /// The queue gets at least this much memory, however low the configured limit is.
-  private static final long MIN_BYTES = 64 << 10;
-
   /// A tombstone that all voters hold under one ballot.
   ///
   /// @param dueNanos when it may be removed, on the monotonic clock
@@ -43,13 +41,12 @@ public final class TombstoneCollector {
 
   private final PriorityQueue<Tombstone> tombstones = new PriorityQueue<>(Tombstone.ORDER);
   private final Duration delay;
+  private final Allowance memory;
   private long added;
-  private long freeBytes;
 
   /// @param delay the minimum time that a tombstone spends in the queue
-  /// @param capacityBytes the approximate memory limit of the queue
-  public TombstoneCollector(Duration delay, long capacityBytes) {
-    this.freeBytes = Math.max(MIN_BYTES, capacityBytes);
+  public TombstoneCollector(Duration delay, Allowance memory) {
+    this.memory = memory;
     this.delay = delay;
   }
 
@@ -68,7 +65,7 @@ public final class TombstoneCollector {
 
   /// Whether [#add] would ignore a tombstone for lack of memory.
   boolean isFull() {
-    return freeBytes <= 0;
+    return memory.isUsedUp();
   }
 
   /// Queues a tombstone that all voters hold, unless the queue is full.
@@ -84,7 +81,7 @@ public final class TombstoneCollector {
       turn.wakeAt(new RegisterAlarm.CollectionDue(), due);
     }
     var tombstone = new Tombstone(partition, key, ballot, due, ++added);
-    freeBytes -= tombstone.bytes();
+    memory.take(tombstone.bytes());
     tombstones.add(tombstone);
   }
 
@@ -98,7 +95,7 @@ public final class TombstoneCollector {
   /// Passes the tombstones whose time has come to `collector`, and sets the alarm for the next one.
   void due(Consumer<Tombstone> collector, RegisterTurn turn) {
     while (!tombstones.isEmpty() && tombstones.peek().dueNanos() <= turn.nanos()) {
-      freeBytes += tombstones.element().bytes();
+      memory.giveBack(tombstones.element().bytes());
       collector.accept(tombstones.remove());
     }
     if (!tombstones.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.trefoil.core.register.transaction;
 
-import io.trefoil.core.model.Check;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Value;
 
 /// The memory for the values that all transactions of a node fetch. Admission cannot provide for
@@ -13,34 +13,29 @@ import io.trefoil.core.model.Value;
 /// The requests of a running [Attempt] count here too. The attempt refers to them until its last
 /// step has ended, which may be seconds after their clients have timed out and sent the next ones.
 final class FetchBudget {
-  private final long maxBytes;
-  private long heldBytes;
-  private long reservedBytes;
+  private final Allowance memory;
 
-  FetchBudget(long maxBytes) {
-    this.maxBytes = maxBytes;
+  FetchBudget(Allowance memory) {
+    this.memory = memory;
   }
 
   /// Reserves room for one value of unknown size, and tells whether there was any.
   boolean reserve() {
-    boolean hasRoom = heldBytes + reservedBytes + Value.MAX_BYTES <= maxBytes;
-    reservedBytes += hasRoom ? Value.MAX_BYTES : 0;
-    return hasRoom;
+    return memory.tryTake(Value.MAX_BYTES);
   }
 
   void unreserve() {
-    reservedBytes -= Value.MAX_BYTES;
-    Check.that(reservedBytes >= 0, "a reservation ends once");
+    memory.giveBack(Value.MAX_BYTES);
   }
 
   /// Whether a transaction whose request has this size may begin.
   boolean admits(long bytes) {
-    return bytes <= Hold.SMALL_BYTES || heldBytes + bytes <= maxBytes;
+    return bytes <= Hold.SMALL_BYTES || bytes <= memory.room();
   }
 
   /// Counts requests that are already in memory, even beyond the limit. Negative bytes give back.
   void count(long bytes) {
-    heldBytes += bytes;
+    memory.take(bytes);
   }
 
   /// The values that one reader or attempt keeps.
@@ -52,10 +47,9 @@ final class FetchBudget {
 
     /// Changes the size. If that returns false, nothing has changed, and the holder must give up.
     boolean resize(long wanted) {
-      boolean fits =
-          wanted <= Math.max(bytes, SMALL_BYTES) || heldBytes - bytes + wanted <= maxBytes;
+      boolean fits = wanted <= Math.max(bytes, SMALL_BYTES) || wanted - bytes <= memory.room();
       if (fits) {
-        heldBytes += wanted - bytes;
+        memory.take(wanted - bytes);
         bytes = wanted;
       }
       return fits;

@@ -1,6 +1,7 @@
 package io.trefoil.core.register.transaction;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
@@ -101,10 +102,9 @@ public final class TransactionSteps {
     }
   }
 
-  /// @param fetchBytes the capacity of the [FetchBudget]
   public TransactionSteps(
-      ProposerContext context, Coordinator coordinator, SlowLane slowLane, long fetchBytes) {
-    this.memory = new FetchBudget(fetchBytes);
+      ProposerContext context, Coordinator coordinator, SlowLane slowLane, Allowance memory) {
+    this.memory = new FetchBudget(memory);
     this.slowLane = slowLane;
     this.context = context;
     this.coordinator = coordinator;

@@ -3,6 +3,8 @@ package io.trefoil.core.watch.client;
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -17,7 +19,6 @@ import io.trefoil.core.watch.client.PendingWatchers.Wish;
 import io.trefoil.core.watch.protocol.KeyRewriter;
 import io.trefoil.core.watch.protocol.WatchAlarm.CheckDue;
 import io.trefoil.core.watch.protocol.WatchAlarm.RepeatDue;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
@@ -76,7 +77,8 @@ public final class ChangeFollower {
   private final Watchers watchers = new Watchers(this::position);
   private final PendingWatchers pending;
   private final Renewal renewal;
-  private final WatchMemory memory;
+  private final Allowance memory;
+  private final long logBytes;
 
   /// The epoch of the map whose voters are followed; 0 while no log is followed.
   private long epoch;
@@ -106,7 +108,8 @@ public final class ChangeFollower {
     this.directory = directory;
     this.coverage = new Coverage(directory, feeds);
     this.rules = settings.rules();
-    this.memory = settings.memory();
+    this.memory = settings.memory().open(MemoryUse.WATCHED_CHANGES);
+    this.logBytes = settings.logBytes();
     this.renewal = new Renewal(feeds, rules);
     // Answers to an earlier run of this node may still arrive. Start far from that run's barriers,
     // and versions, so that such an answer cannot be taken for one to this run.
@@ -253,7 +256,7 @@ public final class ChangeFollower {
       follow(turn);
     }
     watchers.tell(turn);
-    if (bytesSinceProgress >= memory.log()) {
+    if (bytesSinceProgress >= logBytes) {
       tellProgress(turn);
     }
     admit(turn);
@@ -315,9 +318,9 @@ public final class ChangeFollower {
   ///
   /// @return false if that is impossible, because running watchers wait for too many changes
   private boolean makeRoom() {
-    while (open.bytes() + published.bytes() > memory.follower()) {
+    while (!memory.resize(open.bytes() + published.bytes())) {
       Optional<Ballot> oldest = open.oldestUnneeded();
-      if (published.bytes() > memory.follower() / 4
+      if (published.bytes() > (memory.used() + memory.room()) / 4
           && oldest.filter(published.oldest()::above).isEmpty()) {
         published.forgetOldest();
       } else if (oldest.isPresent()) {
@@ -478,6 +481,7 @@ public final class ChangeFollower {
     feeds.clear();
     open.removeIf(_ -> true);
     published.removeIf(_ -> true);
+    memory.resize(0);
     epoch = 0;
     isReady = false;
   }

@@ -1,8 +1,12 @@
 package io.trefoil.core.watch.client;
 
 import io.trefoil.core.machine.Event;
+import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
@@ -12,7 +16,6 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.core.watch.protocol.KeyReader;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +35,8 @@ public final class ValueReader {
 
   /// How many parts of events are read at a time, if they have their full size.
   private static final int PARTS = 3;
+
+  private static final int MAX_PART = 16;
 
   /// The approximate memory of a part that waits, apart from its changes and watchers.
   private static final int PART_BYTES = 400;
@@ -56,7 +61,13 @@ public final class ValueReader {
 
   /// The memory for the parts that wait. If keys change faster than their values can be read, the
   /// watch fails as overloaded.
-  private final long maxBytes;
+  private final Allowance unread;
+
+  /// The memory for the values that are being read, each of which may have the largest size.
+  private final Allowance reading;
+
+  /// For how many keys all watchers together may be ahead.
+  private final long maxAhead;
 
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
 
@@ -75,7 +86,6 @@ public final class ValueReader {
   private final ArrayDeque<Long> ended = new ArrayDeque<>();
 
   private int values;
-  private long unreadBytes;
 
   /// @param ahead the versions that the watcher was sent before their changes arrived
   private record Watcher(WatchedKeys keys, Map<Key, Version> ahead) {}
@@ -108,9 +118,12 @@ public final class ValueReader {
   }
 
   /// @param registers reads the keys
-  public ValueReader(KeyReader registers, WatchMemory memory) {
-    this.partSize = memory.values() / PARTS;
-    this.maxBytes = memory.queues();
+  public ValueReader(KeyReader registers, MemoryPool memory) {
+    this.partSize =
+        Math.clamp(memory.ceiling(MemoryUse.WATCHED_VALUES) / Value.MAX_BYTES / PARTS, 1, MAX_PART);
+    this.unread = memory.open(MemoryUse.WATCH_QUEUES);
+    this.reading = memory.open(MemoryUse.WATCHED_VALUES);
+    this.maxAhead = memory.ceiling(MemoryUse.WATCH_QUEUES) / ENTRY_BYTES;
     this.registers = registers;
   }
 
@@ -160,8 +173,7 @@ public final class ValueReader {
   /// When the memory is used up, only an event of one part is still taken, and only into an empty
   /// queue. So busy prefixes do not end the watches of quiet keys.
   private boolean hasRoom(WatchedKeys keys, WatchEvent.Changed changed) {
-    return unreadBytes < maxBytes
-        || !queues.containsKey(keys) && changed.changes().size() <= partSize;
+    return !unread.isUsedUp() || !queues.containsKey(keys) && changed.changes().size() <= partSize;
   }
 
   private List<Long> readers(Event.OfWatch delivery) {
@@ -171,7 +183,7 @@ public final class ValueReader {
   private void enqueue(WatchedKeys keys, Event.OfWatch delivery) {
     ArrayDeque<Part> queue = queues.computeIfAbsent(keys, _ -> new ArrayDeque<>());
     queue.add(new Part(keys, delivery));
-    unreadBytes += queue.getLast().bytes();
+    unread.take(queue.getLast().bytes());
     if (queue.size() == 1) {
       waiting.add(queue.getFirst());
     }
@@ -181,7 +193,12 @@ public final class ValueReader {
   public boolean hasWork() {
     return !ended.isEmpty()
         || !answers.isEmpty()
-        || !waiting.isEmpty() && values <= (PARTS - 1) * partSize;
+        || !waiting.isEmpty() && (values == 0 || hasRoomForPart());
+  }
+
+  /// The first part needs no room, because it fits into the guarantee.
+  private boolean hasRoomForPart() {
+    return values <= (PARTS - 1) * partSize && reading.room() >= (long) partSize * Value.MAX_BYTES;
   }
 
   /// Sends the events whose values have been read, and starts the next reads.
@@ -210,6 +227,7 @@ public final class ValueReader {
       }
     }
     values += part.asked;
+    reading.take((long) part.asked * Value.MAX_BYTES);
     finishIfRead(part, turn);
   }
 
@@ -246,7 +264,8 @@ public final class ValueReader {
       return;
     }
     values -= part.asked;
-    unreadBytes -= part.bytes();
+    reading.giveBack((long) part.asked * Value.MAX_BYTES);
+    unread.giveBack(part.bytes());
     ArrayDeque<Part> queue = queues.get(part.keys);
     queue.removeFirst();
     if (queue.isEmpty()) {
@@ -320,7 +339,7 @@ public final class ValueReader {
       return Optional.empty();
     }
     if (!record.version().equals(change.version())) {
-      if (ahead.size() >= Math.clamp(maxBytes / ENTRY_BYTES / watchers.size(), 1, MAX_AHEAD)) {
+      if (ahead.size() >= Math.clamp(maxAhead / watchers.size(), 1, MAX_AHEAD)) {
         return Optional.empty();
       }
       ahead.put(key, record.version());

@@ -103,7 +103,7 @@ public final class ChangeServer {
     this.epoch = epoch;
     this.replicas = replicas;
     this.keeper = new LogKeeper(settings, replicas);
-    this.maxPassedBytes = settings.memory().log() / PASSED_SHARE;
+    this.maxPassedBytes = settings.logBytes() / PASSED_SHARE;
   }
 
   /// Numbers the changes when their writes begin. Each must later be passed to [#changed].

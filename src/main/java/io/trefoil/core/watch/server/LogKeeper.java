@@ -58,7 +58,7 @@ final class LogKeeper implements ChangeRecorder {
   LogKeeper(WatchSettings settings, ReplicaStatus replicas) {
     this.replicas = replicas;
     this.run = settings.run();
-    this.maxBytes = settings.memory().log();
+    this.maxBytes = settings.logBytes();
     this.log = new ChangeLog(maxBytes, 1);
   }
 

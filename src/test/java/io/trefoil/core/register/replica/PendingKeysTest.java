@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.Allocation;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.memory.MemoryUse;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
@@ -22,7 +24,8 @@ class PendingKeysTest {
   private static final Proposal PROPOSAL =
       new Proposal(Ballot.ZERO, Record.tombstone(Version.NONE), DedupState.EMPTY, false);
 
-  private final PendingKeys pending = new PendingKeys(8 * PendingKeys.ENTRY_BYTES, 100);
+  private final PendingKeys pending =
+      new PendingKeys(TestPools.with(MemoryUse.PENDING_KEYS, 4 * PendingKeys.ENTRY_BYTES), 100);
 
   @Test
   void suspectsAreBoundedAndGoWhenTheirPartitionIsSettled() {
@@ -30,7 +33,7 @@ class PendingKeysTest {
         Stream.of("a", "b", "c", "d").map(each -> new Key("€" + each.repeat(300))).toList();
     keys.forEach(key -> pending.suspect(7, key, 5));
     pending.settle(7, 4);
-    assertEquals(keys.subList(0, 3), List.copyOf(pending.suspects(7)));
+    assertEquals(keys.subList(0, 2), List.copyOf(pending.suspects(7)));
 
     pending.settle(7, 5);
     pending.suspect(7, keys.getLast(), 6);
@@ -93,7 +96,7 @@ class PendingKeysTest {
 
   @Test
   void settlingAPartitionCopiesNoKeysOfOthers() {
-    PendingKeys many = new PendingKeys(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    PendingKeys many = new PendingKeys(TestPools.ofHeap(1L << 40), Integer.MAX_VALUE);
     for (int i = 0; i < 50_002; i++) {
       many.add(Math.min(i, 2), new Key("k" + i), PROPOSAL, new Now(0, 0));
     }

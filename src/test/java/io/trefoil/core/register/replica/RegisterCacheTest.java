@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.Allocation;
+import io.trefoil.core.memory.Allowance;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import java.util.Optional;
@@ -14,7 +15,7 @@ class RegisterCacheTest {
 
   private static final int MAX_BYTES = 4_000;
 
-  private final RegisterCache cache = new RegisterCache(1 << 20, MAX_BYTES);
+  private final RegisterCache cache = new RegisterCache(new Allowance(1 << 20), MAX_BYTES);
 
   @Test
   void aPartitionIsForgottenAndTheOthersStay() {
@@ -33,7 +34,7 @@ class RegisterCacheTest {
 
   @Test
   void forgettingAPartitionCopiesNoRegistersOfOthers() {
-    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    RegisterCache large = new RegisterCache(new Allowance(Integer.MAX_VALUE), Integer.MAX_VALUE);
     int others = 50_000;
     for (int i = 0; i < others + 2; i++) {
       large.load(Math.min(i, 2), new Key("k" + i), Register.EMPTY);
@@ -46,7 +47,7 @@ class RegisterCacheTest {
 
   @Test
   void onlySoManySmallRegistersAreKeptBesideThoseThatAreBeingWritten() {
-    RegisterCache large = new RegisterCache(Integer.MAX_VALUE, MAX_BYTES);
+    RegisterCache large = new RegisterCache(new Allowance(Integer.MAX_VALUE), MAX_BYTES);
     RegisterCache.Entry writing = large.load(0, new Key("writing"), Register.EMPTY);
     large.advance(writing, Register.EMPTY);
     fill(large, "a");

@@ -6,6 +6,7 @@ import io.trefoil.core.OnePartition;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
@@ -38,7 +39,7 @@ class RegisterStoreTest {
           new ReplicaTable(SELF, DIRECTORY, Rule.ALL, List.of()),
           new KeyCounter(),
           Rule.ALL,
-          RegisterMemory.of(2 << 20, 3 << 20).withCachedRegisters(100));
+          RegisterMemory.of(TestPools.ofHeap(8 << 20)).withCachedRegisters(100));
 
   /// The node left the partition and came back while the disk was reading.
   @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.memory.MemoryUse;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
@@ -15,7 +17,6 @@ import io.trefoil.core.model.table.KeyChange;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchTurn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class ValueReaderTest {
   private final List<Event> events = new ArrayList<>();
   private final List<Long> ended = new ArrayList<>();
   private final ValueReader reader =
-      new ValueReader((_, client) -> reads.add(client), WatchMemory.LARGEST);
+      new ValueReader((_, client) -> reads.add(client), TestPools.large());
   private final WatchTurn turn =
       new WatchTurn(
           new Now(0, 0), effect -> events.add(((Effect.Announce<?, ?, ?>) effect).event()));
@@ -118,7 +119,7 @@ class ValueReaderTest {
     int taken = -1;
     for (; ended.isEmpty(); taken++) {
       take(READER, put(1));
-      assertTrue(taken * 500L < WatchMemory.LARGEST.queues());
+      assertTrue(taken * 500L < TestPools.large().ceiling(MemoryUse.WATCH_QUEUES));
     }
     assertEquals(READER, ended);
 

@@ -10,7 +10,6 @@ import io.trefoil.core.model.Version;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.watch.protocol.KeyFilter;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage.Excerpt;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ChangeLogTest {
 
-  private final ChangeLog log = new ChangeLog(WatchMemory.LARGEST.log(), 1);
+  private final ChangeLog log = new ChangeLog(20 << 20, 1);
 
   @Test
   void changesAreNumberedFromOneAndReadFromAnyPlace() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.HybridTimestamp;
@@ -20,7 +21,6 @@ import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.model.table.LogRow;
 import io.trefoil.core.model.table.StoredLog;
 import io.trefoil.core.watch.protocol.WatchAlarm;
-import io.trefoil.core.watch.protocol.WatchMemory;
 import io.trefoil.core.watch.protocol.WatchMessage;
 import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 import io.trefoil.core.watch.protocol.WatchMessage.Follow;
@@ -45,7 +45,7 @@ class ChangeServerTest {
   /// Its log has room for 10 changes.
   private final ChangeServer server =
       new ChangeServer(
-          new WatchSettings(RUN, new WatchMemory(10_000), Rule.ALL), replicas, () -> 1);
+          new WatchSettings(RUN, TestPools.ofHeap(8L * 10_000), Rule.ALL), replicas, () -> 1);
 
   private WatchTurn turn = new WatchTurn(new Now(0, 0), effects::add);
 
