@@ -157,6 +157,7 @@ def head(line: str, length: int = 0) -> bytes:
 # How many connections each hoarding client opens, and what each sends. None of them reads.
 HTTP_HOARDS = [
     (500, lambda: head("GET /v1/kv/small/0")),
+    (200, lambda: head("GET /v1/kv/small/0")[:-2] + b"".join(b"H%d: %s\r\n" % (n, b"h" * 200) for n in range(90))),
     (10, lambda: head("GET /v1/watch?prefix=")),
     (20, lambda: head(f"PUT /v1/kv/{some_large(1)[0]}", MIB) + VALUE.encode()),
     (5, lambda: b"".join(head(f"GET /v1/kv/{key}") for key in some_large(8))),

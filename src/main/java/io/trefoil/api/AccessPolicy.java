@@ -141,6 +141,7 @@ public class AccessPolicy {
     Callers.set(
         http, RequestOptions.isRestore(http.request().headers()) ? caller.restoring() : caller);
     unreadAnswers.authenticated(http.request(), caller.client());
+    unreadAnswers.admitStream(http, caller.client());
     if (need.filter(each -> each.role() == Role.OPERATOR).isPresent()
         && RequestCheck.READ_METHODS.contains(http.request().method())) {
       log.read(caller, target.path() + (target.query().isEmpty() ? "" : "?" + target.query()));

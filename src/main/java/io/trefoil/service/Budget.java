@@ -39,7 +39,9 @@ public final class Budget {
     }
   }
 
-  private final String name;
+  /// What is counted, for error messages.
+  private final String unit;
+
   private final boolean hasPurposes;
   private final Refusals refusals;
 
@@ -50,8 +52,8 @@ public final class Budget {
   @GuardedBy("this")
   private final Allowance allowance;
 
-  private Budget(String name, Allowance allowance, boolean hasPurposes) {
-    this.name = name;
+  private Budget(String name, String unit, Allowance allowance, boolean hasPurposes) {
+    this.unit = unit;
     this.allowance = allowance;
     this.hasPurposes = hasPurposes;
     this.refusals = new Refusals(name);
@@ -64,12 +66,12 @@ public final class Budget {
   /// @param name names the things in error messages and metrics, such as `watches`
   /// @param most the capacity
   public static Budget ofCount(String name, int most) {
-    return ofEqualParts(name, new Allowance(most));
+    return new Budget(name, name, new Allowance(most), false);
   }
 
   /// A budget for memory that is shared out like [a number of things][#ofCount].
   public static Budget ofEqualParts(String name, Allowance memory) {
-    return new Budget(name, memory, false);
+    return new Budget(name, "bytes of " + name, memory, false);
   }
 
   /// A budget for memory. A client's share is half of it for large requests, and three quarters for
@@ -77,7 +79,7 @@ public final class Budget {
   ///
   /// @param name names the budget in error messages and metrics
   public static Budget ofBytes(String name, Allowance memory) {
-    return new Budget(name, memory, true);
+    return new Budget(name, "bytes of " + name, memory, true);
   }
 
   /// Opens an empty hold, which can [grow][Hold#grow] later.
@@ -170,11 +172,7 @@ public final class Budget {
       synchronized (Budget.this) {
         return ProblemException.overloaded(
             "This client has %d %s at this node, and gets no more now. All clients have %d of %d."
-                .formatted(
-                    held.getOrDefault(client, 0L),
-                    hasPurposes ? "bytes of " + name : name,
-                    used(),
-                    capacity()));
+                .formatted(held.getOrDefault(client, 0L), unit, used(), capacity()));
       }
     }
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 /// @param unauthenticated requests and answers for which no token has been checked, such as static
 ///   files. They have their own budget, so that they take nothing from clients with a token
 /// @param subscriptions those of Redis clients, which stay for as long as their clients like
-/// @param connections what each connection needs while it is idle; by address
+/// @param connections connections, the heads of their requests, and streams of HTTP/2
 /// @param scripts the cache of scripts, which belongs to no client
 public record ClientMemory(
     Budget requests,
@@ -35,7 +35,7 @@ public record ClientMemory(
         Budget.ofBytes("answer-memory", pool.open(MemoryUse.ANSWERS)),
         Budget.ofBytes("unauthenticated-memory", pool.open(MemoryUse.UNAUTHENTICATED)),
         Budget.ofBytes("subscription-memory", pool.open(MemoryUse.SUBSCRIPTIONS)),
-        Budget.ofEqualParts("connections", pool.open(MemoryUse.CONNECTIONS)),
+        Budget.ofEqualParts("connection-memory", pool.open(MemoryUse.CONNECTIONS)),
         pool.open(MemoryUse.SCRIPTS));
   }
 

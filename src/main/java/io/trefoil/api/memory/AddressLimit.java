@@ -15,10 +15,10 @@ import java.util.List;
 final class AddressLimit {
 
   /// The heap memory of an idle connection of the Redis protocol without TLS.
-  static final int LIGHT_BYTES = 3 << 10;
+  static final int LIGHT_BYTES = 4_300;
 
-  /// The same for one that may speak HTTP or TLS.
-  static final int HEAVY_BYTES = 8 << 10;
+  /// The same for one that may speak HTTP or TLS, with a request of the usual size.
+  static final int HEAVY_BYTES = 11 << 10;
 
   private static final int MAX_PROBES = 256;
 

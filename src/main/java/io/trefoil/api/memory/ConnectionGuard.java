@@ -6,8 +6,10 @@ import io.netty.channel.Channel;
 import io.quarkus.runtime.configuration.MemorySize;
 import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
+import io.trefoil.service.ClientNetwork;
 import io.vertx.core.http.HttpServerOptions;
 import jakarta.enterprise.inject.spi.CDI;
+import java.net.InetSocketAddress;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /// Applies [AddressLimit] and [HeadTimer] to each connection as soon as it is accepted. Vert.x and
@@ -28,6 +30,9 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
   @GuardedBy("this")
   private HttpServerOptions options;
 
+  @GuardedBy("this")
+  private Budget memory;
+
   private static int setting(String key, int otherwise) {
     return ConfigProvider.getConfig().getOptionalValue(key, Integer.class).orElse(otherwise);
   }
@@ -42,17 +47,25 @@ public final class ConnectionGuard extends ChannelInitializerExtension {
         setting("quarkus.http.limits.max-initial-line-length", options.getMaxInitialLineLength()));
   }
 
+  private static String networkOf(Channel channel) {
+    return channel.remoteAddress() instanceof InetSocketAddress remote
+        ? ClientNetwork.of(remote.getAddress())
+        : "";
+  }
+
   @Override
   public synchronized void postInitializeServerChildChannel(Channel channel) {
     if (addresses == null) {
       int all = setting("quarkus.http.limits.max-connections", Integer.MAX_VALUE);
-      Budget memory = CDI.current().select(ClientMemory.class).get().connections();
+      memory = CDI.current().select(ClientMemory.class).get().connections();
       addresses =
           new AddressLimit(
               all, memory, setting("trefoil.peer.port", 0), setting("trefoil.health-port", 0));
       options = optionsForHeads();
     }
     addresses.count(channel);
-    channel.pipeline().addFirst(new HeadTimer(options, System::nanoTime));
+    channel
+        .pipeline()
+        .addFirst(new HeadTimer(options, memory.open(networkOf(channel)), System::nanoTime));
   }
 }

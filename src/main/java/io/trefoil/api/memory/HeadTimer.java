@@ -9,6 +9,7 @@ import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.concurrent.Future;
+import io.trefoil.service.Budget;
 import io.vertx.core.http.HttpServerOptions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +28,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   static final Duration MAX_TIME = Duration.ofSeconds(30);
 
   private final HttpServerOptions options;
+  private final Budget.Hold memory;
   private final LongSupplier clock;
 
   /// Whether what arrives belongs to a request whose head is complete.
@@ -49,8 +51,10 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   private int lastStream;
 
   /// @param options how long the parts of a head may be
+  /// @param memory an empty hold for large heads
   /// @param clock monotonic time in nanoseconds
-  HeadTimer(HttpServerOptions options, LongSupplier clock) {
+  HeadTimer(HttpServerOptions options, Budget.Hold memory, LongSupplier clock) {
+    this.memory = memory;
     this.options = options;
     this.clock = clock;
   }
@@ -92,7 +96,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (!hasRead) {
       hasRead = true;
-      LimitedDecoder.install(context.pipeline(), options);
+      LimitedDecoder.install(context.pipeline(), options, memory);
     }
     if (!isBody && !isHead) {
       isHead = true;
@@ -151,6 +155,7 @@ final class HeadTimer extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    memory.close();
     if (look != null) {
       look.cancel(false);
     }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +30,7 @@ final class RequestsAhead extends ChannelDuplexHandler {
   static final int REQUEST_BYTES = 4 << 10;
 
   /// About the memory of a header, without its text.
-  private static final int HEADER_BYTES = 100;
+  static final int HEADER_BYTES = 100;
 
   /// The handler of Vert.x that takes requests.
   static final String SERVER = "handler";
@@ -54,9 +55,10 @@ final class RequestsAhead extends ChannelDuplexHandler {
     this.memory = memory;
   }
 
-  private static int sizeOf(HttpRequest request) {
-    int bytes = REQUEST_BYTES + request.uri().length();
-    for (var header : request.headers()) {
+  /// About the memory of a request without its body.
+  static int sizeOf(String uri, Iterable<Map.Entry<String, String>> headers) {
+    int bytes = REQUEST_BYTES + uri.length();
+    for (var header : headers) {
       bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
     }
     return bytes;
@@ -118,7 +120,7 @@ final class RequestsAhead extends ChannelDuplexHandler {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (message instanceof HttpRequest request) {
       HeadTimer.headRead(context.channel());
-      waiting.add(waiting.isEmpty() ? 0 : sizeOf(request));
+      waiting.add(waiting.isEmpty() ? 0 : sizeOf(request.uri(), request.headers()));
       hold(waiting.getLast(), context.channel());
       startTimer(context.channel());
     }

@@ -120,6 +120,18 @@ public final class UnreadAnswers {
     }
   }
 
+  /// Counts a request of HTTP/2 until it is answered, because a connection pays for only one.
+  ///
+  /// @throws ProblemException if its client has too many open
+  public void admitStream(RoutingContext http, String client) {
+    HttpServerRequest request = http.request();
+    if (isHttp2(request) && !http.response().closed()) {
+      Budget.Hold hold =
+          memory.connections().take(client, RequestsAhead.sizeOf(request.uri(), request.headers()));
+      http.addEndHandler(_ -> hold.close());
+    }
+  }
+
   /// Counts one part of a streamed answer, which has just been written.
   ///
   /// @param sent completes when the part has been sent

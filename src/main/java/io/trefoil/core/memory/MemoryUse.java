@@ -23,7 +23,8 @@ public enum MemoryUse {
   CHANGE_LOG(6, 6, 0),
 
   // What this node's own clients send and wait for.
-  CONNECTIONS(2, 64, 4),
+  /// Also the heads of their requests.
+  CONNECTIONS(2, 96, 4),
   UNAUTHENTICATED(1, 8, 8),
   REQUESTS(4, 36, 8),
   /// Also published messages on their way to subscribers.

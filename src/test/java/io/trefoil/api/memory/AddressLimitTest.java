@@ -45,7 +45,7 @@ class AddressLimitTest {
 
   private static Budget roomFor(int heavy) {
     return Budget.ofEqualParts(
-        "connections", new Allowance(heavy * AddressLimit.HEAVY_BYTES * 3 / 2));
+        "connections", new Allowance(2 * heavy * AddressLimit.HEAVY_BYTES - 1));
   }
 
   private void connect(Socket client) throws IOException {

@@ -29,12 +29,13 @@ class HeadTimerTest {
   private static final int LIMIT = (int) HeadTimer.MAX_TIME.toSeconds();
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
+  private final Budget heads = Budget.ofEqualParts("test", new Allowance(20_000));
   private long nanos;
 
   @BeforeEach
   void connect() {
     channel.freezeTime();
-    var timer = new HeadTimer(new HttpServerOptions(), () -> nanos);
+    var timer = new HeadTimer(new HttpServerOptions(), heads.open("a"), () -> nanos);
     channel.pipeline().addFirst(timer);
   }
 
@@ -68,6 +69,22 @@ class HeadTimerTest {
     @BeforeEach
     void addDecoder() {
       channel.pipeline().addLast(new HttpRequestDecoder());
+    }
+
+    @Test
+    void aConnectionPaysForALargeHeadAndIsClosedIfItCannot() {
+      String large = "GET /" + "p".repeat(4_000) + " HTTP/1.1\r\nA: " + "a".repeat(4_000) + "\r\n";
+      receive("PUT / HTTP/1.1\r\nContent-Length: 30000\r\n\r\n" + "v".repeat(30_000));
+      assertEquals(0, heads.used());
+      receive(large);
+      assertTrue(heads.used() > 8_000);
+      receive("\r\nGET / HTTP/1.1\r\n\r\n");
+      assertTrue(heads.used() > 8_000 && channel.isOpen());
+
+      heads.open("b").count(20_000);
+      receive(large + "B: " + "b".repeat(1_000) + "\r\n");
+      assertFalse(channel.isOpen());
+      assertEquals(20_000, heads.used());
     }
 
     /// The timer learns of heads from the handlers that a node's connection has.
