@@ -206,7 +206,7 @@ def fill(cluster):
                          ["ZADD", f"zset:{n}", *(word for member in members for word in (1, member))],
                          ["SADD", f"set:{n}", *members]]
     for command in commands:
-        if all((outcome := pipeline(cluster.resp_port, "reads", [command])) != "OK" for _ in range(5)):
+        if all((outcome := pipeline(cluster.resp_port, "reads", [command])) != "OK" for _ in range(20)):
             raise SystemExit(f"{command[0]} {command[1]} has failed: {outcome}")
 
 
