@@ -14,7 +14,7 @@ updates:
       quarkus:
         patterns: ["io.quarkus*"]
       netty:
-        patterns: ["io.netty:*"]
+        patterns: ["io.netty:*", "io.vertx:*"]
       native-libraries:
         patterns: ["org.rocksdb:*", "party.iroiro.luajava:*"]
       # A new version brings new checks, whose findings must not hold back other updates.
@@ -23,13 +23,16 @@ updates:
       others:
         patterns: ["*"]
         exclude-patterns:
-          ["io.quarkus*", "io.netty:*", "org.rocksdb:*", "party.iroiro.luajava:*", "com.google.errorprone:*"]
+          ["io.quarkus*", "io.netty:*", "io.vertx:*", "org.rocksdb:*", "party.iroiro.luajava:*", "com.google.errorprone:*"]
         update-types: [minor, patch]
     ignore:
       # This repository builds them.
       - dependency-name: "io.trefoil:*"
       # Quarkus needs Netty 4.1.
       - dependency-name: "io.netty:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      # Quarkus needs Vert.x 4.5.
+      - dependency-name: "io.vertx:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       # It follows netty-bom, except in the native executable, which needs an older version.
       - dependency-name: "io.netty:netty-handler"

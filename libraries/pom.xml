@@ -29,12 +29,21 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <jackson.version>2.21.9</jackson.version>
     <quarkus.platform.version>3.34.1</quarkus.platform.version>
     <error-prone.version>2.53.0</error-prone.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <!-- Newer than the platform's, for its security fixes. The client brings it into applications. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>

@@ -84,7 +84,6 @@ class KeyTargetTest extends ApiTest {
         "/v1/kv/%ED%A0%80",
         "/v1/kv/%F5%80%80%80",
         "/v1/kv/gr\u00fc\u00df",
-        "/v1/kv/a\u007f",
         "/v1/kv/a#b",
         "/v1/kv/",
         "/v1/kv/a/",
@@ -112,6 +111,14 @@ class KeyTargetTest extends ApiTest {
       assertEquals("7", answer.headers().get("trefoil-epoch"));
     }
     assertEquals(400, RawHttp.exchange("HEAD", target).status());
+    assertEquals(List.of(), node.requests());
+  }
+
+  /// Such a line is not HTTP, so Netty refuses it before Trefoil sees a key.
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/kv/a\u0001b", "/v1/kv/a\u007f"})
+  void anUnescapedControlCharacterIsRefused(String target) throws IOException {
+    assertEquals(400, RawHttp.exchange("PUT", target).status());
     assertEquals(List.of(), node.requests());
   }
 

@@ -68,6 +68,12 @@ class ProjectsTest {
         find("client/pom.xml", "httpcore5</artifactId>\\s*<version>(.*?)<"));
   }
 
+  @Test
+  void theClientUsesTheServersJackson() throws IOException {
+    String jackson = "<jackson.version>(.*?)<";
+    assertEquals(find("pom.xml", jackson), find("libraries/pom.xml", jackson));
+  }
+
   /// The lines without comments and indentation.
   private static List<String> code(String text) {
     return text.lines()
