@@ -5,8 +5,6 @@ import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.Value;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -20,6 +18,7 @@ import java.util.Optional;
 public record JsonBody(JsonObject fields) {
 
   private static final int LIMIT = 1 << 16;
+  private static final BoundedJson JSON = new BoundedJson(2_000, 1_000, "");
 
   /// Reads the body of a request. Nothing may have been read from it before.
   ///
@@ -33,7 +32,7 @@ public record JsonBody(JsonObject fields) {
   }
 
   private static JsonBody of(Value value, List<String> known) {
-    JsonBody body = new JsonBody(parse(value));
+    JsonBody body = new JsonBody(JSON.parse(value.bytes(), "The body"));
     body.requireKnown(known);
     return body;
   }
@@ -94,13 +93,5 @@ public record JsonBody(JsonObject fields) {
 
   private static ProblemException wrongType(String name, String kind) {
     return ProblemException.badRequest("The field '" + name + "' must be " + kind + ".");
-  }
-
-  private static JsonObject parse(Value value) {
-    try {
-      return new JsonObject(Buffer.buffer(value.bytes()));
-    } catch (DecodeException | ClassCastException _) {
-      throw ProblemException.badRequest("The body is not a JSON object.");
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.trefoil.api.kv;
 
+import io.trefoil.api.http.BoundedJson;
 import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.memory.ListDocument;
 import io.trefoil.core.model.Value;
@@ -23,17 +24,17 @@ final class BatchFormat {
   private static final String OUTCOMES = "outcomes";
 
   /// More than the names and values of an operation.
-  private static final int MAX_PARTS = 50;
+  private static final int MAX_TOKENS = 50;
+
+  private static final BoundedJson LINE = new BoundedJson(MAX_TOKENS, MAX_TOKENS, "");
 
   private final int maxOperations;
-  private final String wrongCount;
   private final BoundedJson json;
 
-  /// @param wrongCount the format of the error message for the number of operations and its limit
-  BatchFormat(int maxOperations, String wrongCount) {
+  /// @param setting the setting that `maxOperations` comes from; empty if there is none
+  BatchFormat(int maxOperations, String setting) {
     this.maxOperations = maxOperations;
-    this.wrongCount = wrongCount;
-    this.json = new BoundedJson((maxOperations + 1L) * MAX_PARTS);
+    this.json = new BoundedJson((maxOperations + 1L) * MAX_TOKENS, maxOperations, setting);
   }
 
   /// The operations in a body, each as the argument for [#objectOf].
@@ -42,11 +43,11 @@ final class BatchFormat {
         isLines(body)
             ? text(body).lines().filter(line -> !line.isBlank()).limit(maxOperations + 1L).toList()
             : elements(body);
-    if (operations.isEmpty() || operations.size() > maxOperations) {
-      String detail = wrongCount.formatted(operations.size(), maxOperations);
-      throw operations.isEmpty()
-          ? ProblemException.badRequest(detail)
-          : ProblemException.tooMany(detail);
+    if (operations.size() > maxOperations) {
+      throw json.tooLong(OPERATIONS);
+    }
+    if (operations.isEmpty()) {
+      throw ProblemException.badRequest("The body has no operations.");
     }
     return operations;
   }
@@ -73,10 +74,10 @@ final class BatchFormat {
   }
 
   /// @param operation an element of the list, or a line
-  JsonObject objectOf(Object operation) {
+  static JsonObject objectOf(Object operation) {
     return switch (operation) {
       case JsonObject object -> object;
-      case String line -> json.parse(line.getBytes(StandardCharsets.UTF_8), "The operation");
+      case String line -> LINE.parse(line.getBytes(StandardCharsets.UTF_8), "The operation");
       case null, default ->
           throw ProblemException.badRequest("The operation is not a JSON object.");
     };

@@ -30,6 +30,9 @@ import java.util.Optional;
 /// @param request what the node is asked
 record BatchOperation(Request request) {
 
+  /// Fewer than in a header, because each of a thousand operations may have that many.
+  private static final int MAX_TAGS = 10;
+
   private static final String METHOD = "method";
   private static final String KEY = "key";
   private static final String IF_MATCH = "ifMatch";
@@ -231,7 +234,7 @@ record BatchOperation(Request request) {
   private static Condition matching(String text) {
     EntityTags tags =
         text.equals("*") || text.contains("\"")
-            ? EntityTags.parse("field " + IF_MATCH, List.of(text))
+            ? EntityTags.parse("field " + IF_MATCH, text, MAX_TAGS)
             : new EntityTags(false, List.of(text));
     return tags.any() ? new Condition.Present() : new Condition.VersionIn(tags.versions());
   }

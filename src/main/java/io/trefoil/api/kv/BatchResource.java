@@ -50,10 +50,7 @@ public class BatchResource {
     this.service = service;
     this.answers = answers;
     this.limits = settings.limits();
-    this.format =
-        new BatchFormat(
-            limits.batchRequests(),
-            "The batch has %d operations; it must have 1 to %d (trefoil.limits.batch-requests).");
+    this.format = new BatchFormat(limits.batchRequests(), "trefoil.limits.batch-requests");
   }
 
   /// Carries out the operations in the body: one JSON document, or one a line.
@@ -88,7 +85,7 @@ public class BatchResource {
       int index = i;
       String key = "";
       try {
-        JsonObject json = format.objectOf(texts.get(i));
+        JsonObject json = BatchFormat.objectOf(texts.get(i));
         key = BatchFormat.keyOf(json);
         BatchOperation operation = BatchOperation.parse(json, options, limits);
         Consumer<Outcome> executed =

@@ -52,9 +52,7 @@ public class TransactionResource {
     this.service = service;
     this.limits = settings.limits();
     this.format =
-        new BatchFormat(
-            Math.min(limits.batchRequests(), Operation.Transaction.MAX_SIZE),
-            "The transaction has %d operations; it must have 1 to %d.");
+        new BatchFormat(Math.min(limits.batchRequests(), Operation.Transaction.MAX_SIZE), "");
   }
 
   /// Applies all operations in the body, or none.
@@ -104,7 +102,7 @@ public class TransactionResource {
     List<Request> operations = new ArrayList<>();
     for (Object each : format.operations(body)) {
       try {
-        JsonObject json = format.objectOf(each);
+        JsonObject json = BatchFormat.objectOf(each);
         ProblemAnswers.nameKey(http, BatchFormat.keyOf(json));
         operations.add(BatchOperation.parseInTransaction(json, options, limits).request());
       } catch (ProblemException wrong) {

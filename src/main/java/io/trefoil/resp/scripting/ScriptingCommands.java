@@ -29,6 +29,9 @@ public final class ScriptingCommands {
   private static final Bytes EVAL = Bytes.of("EVAL");
   private static final Bytes EVAL_RO = Bytes.of("EVAL_RO");
 
+  /// The most hashes of a SCRIPT EXISTS. Each takes a read, and the cluster has fewer scripts.
+  private static final int MAX_HASHES = 1_000;
+
   private final ScriptStore store = new ScriptStore();
 
   /// The commands. All need the role `scripter`.
@@ -117,6 +120,9 @@ public final class ScriptingCommands {
   private Uni<Reply> exists(Session session, List<Bytes> hashes) {
     if (hashes.isEmpty()) {
       throw CommandException.arity("script|exists");
+    }
+    if (hashes.size() > MAX_HASHES) {
+      throw new CommandException("ERR SCRIPT EXISTS takes at most " + MAX_HASHES + " hashes.");
     }
     return Multi.createFrom()
         .iterable(hashes)

@@ -4,6 +4,7 @@ import static io.trefoil.api.RealNode.request;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -62,7 +63,7 @@ class TrafficTest {
   @ParameterizedTest
   @CsvSource({
     "2,    600000, traffic/0, A transaction may use",
-    "1001, 1,      ,          The transaction has 1001 operations"
+    "1001, 1,      ,          The list 'operations' has more than 1000"
   })
   void aTransactionThatIsTooLargeIsListed(int operations, int bytes, String key, String cause) {
     String puts =
@@ -80,7 +81,7 @@ class TrafficTest {
             () ->
                 traffic()
                     .rootPath("refused[0]")
-                    .body("cause.startsWith('" + cause + "')", equalTo(true))
+                    .body("cause", startsWith(cause))
                     .body("request", equalTo("POST /v1/kv:transaction"))
                     .body("client", equalTo("127.0.0.1"))
                     .body("key", equalTo(key)));

@@ -27,7 +27,7 @@ class TrueCausesTest extends ApiTest {
             "[]",
             "not a JSON object",
             "[" + "1,".repeat(200_000) + "1]",
-            "more parts")
+            "A list has more than 1000 entries")
         .forEach((body, cause) -> assertCause(cause, request().body(body).post("/v1/kv:batch")));
   }
 

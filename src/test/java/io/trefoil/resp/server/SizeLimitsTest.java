@@ -27,6 +27,13 @@ class SizeLimitsTest extends TestPort {
   }
 
   @Test
+  void scriptExistsTakesAThousandHashes() throws IOException {
+    start()
+        .expect(
+            "SCRIPT EXISTS" + " a".repeat(1_001), "-ERR SCRIPT EXISTS takes at most 1000 hashes.");
+  }
+
+  @Test
   void aBadKeyAtTheEndDeletesNothing() throws IOException {
     start()
         .expect(
