@@ -68,6 +68,7 @@ public class AccessPolicy {
 
   /// A refusal is the failure of the request, which [RequestFilter] answers.
   private void filter(RoutingContext http) {
+    long readNanos = ArrivalTimes.of(http.request());
     if (ApiEndpoint.isOpen(http.normalizedPath())) {
       http.next();
       return;
@@ -77,7 +78,8 @@ public class AccessPolicy {
     var origin =
         new Caller.Origin(
             isDirect ? request.connection().remoteAddress() : request.remoteAddress(),
-            () -> request.method() + " " + request.path());
+            () -> request.method() + " " + request.path(),
+            () -> readNanos);
     Optional<String> token = tokenOf(request);
     Optional<Caller> known = token.flatMap(text -> tokens.withToken(text, origin));
     if (known.isPresent() || !tokens.hasProvider()) {

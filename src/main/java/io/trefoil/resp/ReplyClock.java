@@ -35,11 +35,15 @@ public final class ReplyClock {
   /// its key has no quorum.
   private static final int MAX_SHARE = 75;
 
+  /// How long the rest of a pipeline may take to come from the buffers of its client's machine.
+  private static final long TRANSFER_NANOS = 1_000_000_000;
+
   private final long timeoutMillis;
   private boolean isGoRedis;
   private boolean waitsForEachReply;
 
   // Of the current pipeline.
+  private long beganNanos = System.nanoTime();
   private boolean hasCounted;
   private boolean hasCountedBeforeLast;
   private boolean hasFailed;
@@ -63,6 +67,7 @@ public final class ReplyClock {
 
   /// The client has got all its replies, and sends again.
   public void pipelineBegins() {
+    beganNanos = System.nanoTime();
     hasCounted = false;
     hasFailed = false;
     commands = 0;
@@ -89,6 +94,13 @@ public final class ReplyClock {
     arrivedNanos = arrived;
     turnNanos = System.nanoTime();
     isUnlimited = false;
+  }
+
+  /// When the oldest command counts as read, to tell whether it has waited for a frozen process.
+  /// That is when its pipeline began, because the socket's buffer may have held only a part of it.
+  /// But the pipeline of a shared connection may never end.
+  long readNanos() {
+    return beganNanos + Math.max(0, arrivedNanos - TRANSFER_NANOS - beganNanos);
   }
 
   /// Lets the last command, which has many parts, take as long as it needs, unless that would make

@@ -77,7 +77,7 @@ public final class Session {
     this.services = services;
     this.clock = new ReplyClock(settings().resp().timeout());
     this.id = id;
-    this.origin = new Caller.Origin(from, () -> "RESP " + command);
+    this.origin = new Caller.Origin(from, () -> "RESP " + command, clock::readNanos);
     reset();
   }
 

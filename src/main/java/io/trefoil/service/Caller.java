@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The identity and the rights of a client. [Authenticator] creates one for each request or
@@ -56,7 +57,15 @@ public final class Caller {
   /// Where a request comes from.
   ///
   /// @param action describes the request for the log
-  public record Origin(SocketAddress address, Supplier<String> action) {}
+  /// @param readNanos when its current request was read from the socket, or earlier, by
+  ///   `System.nanoTime`
+  public record Origin(SocketAddress address, Supplier<String> action, LongSupplier readNanos) {
+
+    /// An origin whose requests come from no socket.
+    public Origin(SocketAddress address, Supplier<String> action) {
+      this(address, action, System::nanoTime);
+    }
+  }
 
   Caller(
       Realm realm, ClientRights rights, Origin origin, BooleanSupplier isCurrent, AccessLog log) {

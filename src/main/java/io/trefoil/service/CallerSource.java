@@ -8,6 +8,7 @@ final class CallerSource implements Source {
   private final Caller caller;
   private final boolean acceptsLongerTimeout;
   private final long beganNanos = System.nanoTime();
+  private final long readNanos;
   private volatile boolean hasLeft;
 
   /// When an operation last left the node's queue.
@@ -19,6 +20,7 @@ final class CallerSource implements Source {
   CallerSource(Caller caller, boolean acceptsLongerTimeout) {
     this.acceptsLongerTimeout = acceptsLongerTimeout;
     this.caller = caller;
+    this.readNanos = caller.origin().readNanos().getAsLong();
   }
 
   Caller caller() {
@@ -48,6 +50,11 @@ final class CallerSource implements Source {
   @Override
   public Object connection() {
     return caller.connection();
+  }
+
+  @Override
+  public long ageNanos() {
+    return System.nanoTime() - readNanos;
   }
 
   @Override

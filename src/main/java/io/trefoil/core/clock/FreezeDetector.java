@@ -2,6 +2,8 @@ package io.trefoil.core.clock;
 
 import io.trefoil.core.machine.Now;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Notices that the process was frozen, as by a long garbage collection or SIGSTOP, and estimates
 /// how long requests have waited for it.
@@ -11,52 +13,46 @@ import java.time.Duration;
 /// given up. So [#waitedMillis] is subtracted from their timeout (decision 0027).
 ///
 /// A running process handles an input at least every [#PULSE]. A clearly longer gap is a freeze.
-/// For the next second, every request is assumed to be as old as the freeze was long. If the pulses
-/// keep coming late, the process is still working off its backlog, and that period is extended, by
-/// up to about ten seconds.
+/// The host then reads all its sockets once, and says that it has [#caughtUp]. A request that it
+/// has read until then is assumed to be as old as the freeze was long. A later one was sent after
+/// the freeze.
 public final class FreezeDetector {
 
   /// How often the process shows that it works.
   public static final Duration PULSE = Duration.ofMillis(250);
 
+  /// A freeze is forgotten this long after the host has caught up. What was read before and still
+  /// goes on, such as a long listing, has its full timeouts again.
+  public static final Duration MEMORY = Duration.ofSeconds(10);
+
   /// A gap may exceed [#PULSE] by this much without counting as a freeze.
   private static final long TOLERATED_MILLIS = 100;
 
-  /// How long after a stall old requests still arrive.
-  private static final long AFTERMATH_MILLIS = 1_000;
+  /// @param caughtUpNanos [Long#MAX_VALUE] until the host has caught up
+  private record Freeze(Now thaw, long millis, long caughtUpNanos) {}
 
-  /// A process whose pulses are late by that much after a stall is still working off what piled up.
-  private static final long BUSY_NANOS = 10_000_000;
-
-  /// This long after a freeze, late pulses are put down to ordinary load, and no longer extend the
-  /// period.
-  private static final long MAX_AFTERMATH_MILLIS = 10_000;
+  /// The oldest first.
+  private final List<Freeze> recent = new ArrayList<>();
 
   private boolean isWorking;
   private Now last = new Now(0, 0);
   private Now lastThaw = new Now(Long.MIN_VALUE, 0);
-  private long stalledMillis;
-  private long thawedMillis;
-  private long aftermathUntil;
 
   /// Records that the process handles an input now.
   ///
-  /// @return the nanoseconds since the previous input
+  /// @return the nanoseconds for which it was frozen until now; 0 if it was not
   public long observe(Now now) {
-    long idleNanos = now.nanosSince(last);
-    long idle = idleNanos / 1_000_000;
-    if (isWorking && idle > PULSE.toMillis() + TOLERATED_MILLIS) {
-      lastThaw = now;
-      // The requests of a longer freeze may still be waiting when a short one interrupts their
-      // handling.
-      if (!mayHaveBacklog() || idle >= stalledMillis) {
-        stalledMillis = idle;
-        thawedMillis = now.millis();
-      }
-      aftermathUntil = now.millis() + AFTERMATH_MILLIS;
-    }
+    long idleNanos = isWorking ? now.nanosSince(last) : 0;
     isWorking = true;
     last = now;
+    while (!recent.isEmpty() && recent.getFirst().caughtUpNanos < now.nanos() - MEMORY.toNanos()) {
+      recent.removeFirst();
+    }
+    if (idleNanos / 1_000_000 <= PULSE.toMillis() + TOLERATED_MILLIS) {
+      return 0;
+    }
+    lastThaw = now;
+    recent.add(new Freeze(now, idleNanos / 1_000_000, Long.MAX_VALUE));
     return idleNanos;
   }
 
@@ -65,21 +61,22 @@ public final class FreezeDetector {
     return lastThaw;
   }
 
-  /// Records how late a pulse was. After a freeze, a late pulse extends the period in which
-  /// requests count as old.
-  public void pulsed(long lateNanos) {
-    if (lateNanos > BUSY_NANOS && mayHaveBacklog()) {
-      aftermathUntil = last.millis() + AFTERMATH_MILLIS;
+  /// Records that the host has read all requests that waited when the process continued at `thaw`.
+  public void caughtUp(Now thaw) {
+    recent.replaceAll(
+        each -> each.thaw.equals(thaw) ? new Freeze(thaw, each.millis, last.nanos()) : each);
+  }
+
+  /// How many milliseconds a request may have waited for a frozen process.
+  ///
+  /// @param ageNanos how long ago the host has read it
+  public long waitedMillis(long ageNanos) {
+    long millis = 0;
+    for (Freeze freeze : recent) {
+      if (last.nanos() - ageNanos < freeze.caughtUpNanos) {
+        millis = Math.max(millis, freeze.millis);
+      }
     }
-  }
-
-  private boolean mayHaveBacklog() {
-    return last.millis() < aftermathUntil && last.millis() < thawedMillis + MAX_AFTERMATH_MILLIS;
-  }
-
-  /// How many milliseconds a request that is handled now may already have waited; 0 unless there
-  /// was a recent freeze.
-  public long waitedMillis() {
-    return last.millis() < aftermathUntil ? stalledMillis : 0;
+    return millis;
   }
 }

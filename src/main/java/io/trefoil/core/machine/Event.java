@@ -36,6 +36,9 @@ public sealed interface Event {
   /// a higher run, and the council then decides whether its disk is outdated.
   record Replaced() implements Event {}
 
+  /// The process has continued after a freeze. The host must answer with [Notice.CaughtUp].
+  record Thawed(Now at) implements Event {}
+
   /// This node has told a process that it is a clone of a member that runs elsewhere.
   record CloneRefused(Peer process) implements Event {}
 

@@ -45,6 +45,9 @@ public sealed interface Notice {
   /// The host has found that the node answers requests promptly, so its code is warm.
   record WarmedUp() implements Notice {}
 
+  /// The host has read the requests that waited in its sockets at an [Event.Thawed].
+  record CaughtUp(Now thaw) implements Notice {}
+
   /// An operator gave this node a command.
   record Commanded(Command command) implements Notice {}
 

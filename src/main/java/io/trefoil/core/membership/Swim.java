@@ -279,7 +279,7 @@ public final class Swim implements Machine<MembershipMessage, MembershipAlarm, V
       }
       case Notice.DiskMeasured(int usePercent, _, _) ->
           describe(self().metadata().epoch(), usePercent);
-      case Notice.Commanded _, Notice.Stopped _, Notice.WarmedUp _ -> {
+      case Notice.Commanded _, Notice.Stopped _, Notice.WarmedUp _, Notice.CaughtUp _ -> {
         // These are for other parts of the node.
       }
       case Notice.Leaving() -> depart(MemberState.LEFT, Duration.ZERO, turn);

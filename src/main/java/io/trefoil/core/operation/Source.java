@@ -21,6 +21,11 @@ public interface Source {
     return false;
   }
 
+  /// How long ago the host has read the request from its socket, at most.
+  default long ageNanos() {
+    return 0;
+  }
+
   /// Whether the client has named no timeout, so that a slow node may take longer than the default.
   default boolean acceptsLongerTimeout() {
     return false;

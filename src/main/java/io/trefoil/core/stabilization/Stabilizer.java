@@ -276,6 +276,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
           Notice.Leaving _,
           Notice.Stopped _,
           Notice.WarmedUp _,
+          Notice.CaughtUp _,
           Notice.Restarting _ -> {
         // These notices do not affect stabilization.
       }

@@ -319,6 +319,7 @@ public final class NodeMetrics implements NodeListener {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.Thawed _,
           Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.OfWatch _,

@@ -89,6 +89,7 @@ public record ClusterEvent(String kind, Map<String, Object> fields) {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.Thawed _,
           Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.OfWatch _ ->

@@ -68,6 +68,7 @@ final class AnnouncementLog implements Observer {
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.Thawed _,
           Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.OfWatch _,

@@ -314,6 +314,9 @@ final class EventLoop {
         Consumer<Optional<WatchEvent>> client = host.watchers.getOrDefault(number, _ -> {});
         at(now, () -> client.accept(Optional.of(delivery.event())));
       }
+    } else if (event instanceof Event.Thawed(var thaw)) {
+      // All requests that waited are delivered before the next event of the queue.
+      complete(host, now, new Input.Told<>(new Notice.CaughtUp(thaw)), false);
     }
   }
 

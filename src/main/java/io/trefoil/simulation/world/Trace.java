@@ -95,6 +95,7 @@ public final class Trace implements Observer {
       case Notice.DiskMeasured _ -> 7;
       case Notice.Stopped _ -> 8;
       case Notice.WarmedUp _ -> 9;
+      case Notice.CaughtUp _ -> 10;
     };
   }
 

@@ -9,63 +9,65 @@ class FreezeDetectorTest {
 
   private static final long PULSE = FreezeDetector.PULSE.toMillis();
 
-  private final FreezeDetector stalls = new FreezeDetector();
+  private final FreezeDetector freezes = new FreezeDetector();
   private long millis;
 
-  private void pulse(long afterMillis, long lateMillis) {
+  FreezeDetectorTest() {
+    input(0);
+  }
+
+  private Now input(long afterMillis) {
     millis += afterMillis;
-    stalls.observe(new Now(millis * 1_000_000, millis));
-    stalls.pulsed(lateMillis * 1_000_000);
+    var now = new Now(millis * 1_000_000, millis);
+    freezes.observe(now);
+    return now;
+  }
+
+  private void work(long forMillis) {
+    for (long done = 0; done < forMillis; done += PULSE) {
+      input(PULSE);
+    }
+  }
+
+  private long waited(long ageMillis) {
+    return freezes.waitedMillis(ageMillis * 1_000_000);
+  }
+
+  /// Hundreds of requests had piled up, and it takes a slow process long to read them.
+  @Test
+  void requestsAreAsOldAsTheFreezeUntilTheHostHasCaughtUp() {
+    Now thaw = input(12_000);
+    assertEquals(12_000, waited(0));
+    work(30_000);
+    assertEquals(12_000, waited(0));
+
+    freezes.caughtUp(thaw);
+    assertEquals(0, waited(0));
   }
 
   @Test
-  void requestsOfTheNextSecondMayBeAsOldAsTheStall() {
-    pulse(0, 0);
-    pulse(12_000, 11_750);
-    assertEquals(12_000, stalls.waitedMillis());
-    for (int i = 0; i < 3; i++) {
-      pulse(PULSE, 0);
-      assertEquals(12_000, stalls.waitedMillis());
-    }
-    pulse(PULSE, 0);
-    assertEquals(0, stalls.waitedMillis());
-  }
-
-  /// Hundreds of requests had piled up, and it takes the process seconds to answer them.
-  @Test
-  void oldRequestsArriveUntilTheProcessHasWorkedOffWhatPiledUp() {
-    pulse(0, 0);
-    pulse(12_000, 11_750);
-    for (int i = 0; i < 14; i++) {
-      pulse(PULSE, 20);
-      assertEquals(12_000, stalls.waitedMillis());
-    }
-    for (int i = 0; i < 4; i++) {
-      pulse(PULSE, 0);
-    }
-    assertEquals(0, stalls.waitedMillis());
+  void aRequestThatWasReadEarlierStaysOld() {
+    freezes.caughtUp(input(12_000));
+    work(5_000);
+    assertEquals(12_000, waited(5_001));
+    assertEquals(0, waited(4_999));
   }
 
   @Test
-  void aBusyProcessIsNotBehindForEver() {
-    pulse(0, 0);
-    pulse(12_000, 11_750);
-    for (int i = 0; i < 48; i++) {
-      pulse(PULSE, 20);
-    }
-    assertEquals(0, stalls.waitedMillis());
+  void aFreezeIsForgotten() {
+    freezes.caughtUp(input(12_000));
+    work(FreezeDetector.MEMORY.toMillis() + PULSE);
+    assertEquals(0, waited(60_000));
   }
 
   @Test
   void aShortFreezeDoesNotHideTheLongOneJustBeforeIt() {
-    pulse(0, 0);
-    pulse(17_000, 16_750);
-    pulse(400, 150);
-    assertEquals(17_000, stalls.waitedMillis());
+    Now first = input(17_000);
+    input(400);
+    assertEquals(17_000, waited(0));
 
-    for (int i = 0; i < 30; i++) {
-      pulse(400, 150);
-    }
-    assertEquals(400, stalls.waitedMillis());
+    freezes.caughtUp(first);
+    assertEquals(400, waited(0));
+    assertEquals(17_000, waited(1));
   }
 }

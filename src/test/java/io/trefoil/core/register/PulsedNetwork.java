@@ -4,11 +4,13 @@ import io.trefoil.core.MachineNetwork;
 import io.trefoil.core.clock.FreezeDetector;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterWrite;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,8 +40,21 @@ abstract class PulsedNetwork
 
     @Override
     public void take(Input<RegisterMessage, RegisterAlarm> input) {
-      machine.ifPresent(_ -> freezes.observe(now()));
+      machine.ifPresent(_ -> observe());
       super.take(input);
+    }
+
+    /// What is asked at the instant of a thaw has waited.
+    private void observe() {
+      Now now = now();
+      if (freezes.observe(now) > 0) {
+        setTimer(Duration.ofMillis(1), _ -> caughtUp(now));
+      }
+    }
+
+    private void caughtUp(Now thaw) {
+      observe();
+      freezes.caughtUp(thaw);
     }
 
     void awaitPulse() {
@@ -48,8 +63,7 @@ abstract class PulsedNetwork
 
     void pulse(long lateNanos) {
       RegisterMachine running = machine.orElseThrow();
-      freezes.observe(now());
-      freezes.pulsed(lateNanos);
+      observe();
       awaitPulse();
       List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
       running.begin(now(), effects::add);

@@ -108,6 +108,7 @@ final class Recorder implements Observer {
           Event.CommandAnswered _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.Thawed _,
           Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.DiskOutdated _,

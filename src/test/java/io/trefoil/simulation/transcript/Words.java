@@ -57,6 +57,7 @@ final class Words {
           Event.CouncilForced _,
           Event.Surveyed _,
           Event.ReportHeard _,
+          Event.Thawed _,
           Event.ProgramFailed _,
           Event.OfBroadcast _,
           Event.DiskOutdated _,

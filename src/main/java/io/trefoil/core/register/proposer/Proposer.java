@@ -90,8 +90,8 @@ public final class Proposer {
   /// that lay in the socket of a frozen node would be applied long after its clients were told that
   /// it failed ([Rule#STOP_AT_DEADLINE]).
   ///
-  /// @param waitedMillis how long the message may have waited while this process was paused. Just
-  ///   after a pause, the cluster's time may not show that yet
+  /// @param waitedMillis how long the message may have waited while this process was frozen, if the
+  ///   cluster's time may not show that yet
   public void submitted(Peer from, Submit batch, long waitedMillis, RegisterTurn turn) {
     if (batch.isRelease()) {
       queueOf(batch.key()).ifPresent(queue -> queue.release(from.id(), batch.number(), turn));
