@@ -1328,13 +1328,13 @@ components:
     IfMatch:
       name: If-Match
       in: header
-      description: '`*` for any value, or a list of entity tags. One of them must be the current one.'
+      description: '`*` for any value, or a list of at most 100 entity tags. One of them must be the current one.'
       schema: {type: string}
       x-sample: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: Entity tags of values that the client already has.
+      description: Entity tags of values that the client already has, at most 100.
       schema: {type: string}
       x-sample: '"1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1"'
     IdempotencyKey:
@@ -1977,7 +1977,7 @@ components:
         min: {type: integer, format: int64, description: 'With `add`, the lowest sum that is allowed.'}
         max: {type: integer, format: int64, description: 'With `add`, the highest sum that is allowed.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
-        ifMatch: {type: string, description: '`*`, or the version or ETag that the key must have.'}
+        ifMatch: {type: string, description: '`*`, or the version or ETag that the key must have, or a list of at most 10 ETags.'}
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}
         idempotencyKey: {type: string, description: 'As the header `Idempotency-Key`.'}
     BatchOutcomes:
@@ -2533,7 +2533,7 @@ components:
       type: object
       required: [giveUp]
       properties:
-        giveUp: {type: array, items: {type: string}, description: The names of the lost members.}
+        giveUp: {type: array, maxItems: 1000, items: {type: string}, description: The names of the lost members.}
     Change:
       description: Either `join` or `leave`.
       type: object
