@@ -25,7 +25,6 @@
     <vertx.version>4.5.36</vertx.version>
     <jackson.version>2.21.9</jackson.version>
     <netty.version>4.1.141.Final</netty.version>
-    <netty-handler.version>${netty.version}</netty-handler.version>
     <!-- As Netty expects it. -->
     <brotli4j.version>1.24.0</brotli4j.version>
     <quarkus.platform.version>3.34.1</quarkus.platform.version>
@@ -111,11 +110,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
-        <version>${netty-handler.version}</version>
-      </dependency>
       <!-- Newer than the platform's, for their security fixes (docs/internals/upgrades.md). The first import wins. -->
       <dependency>
         <groupId>io.netty</groupId>
@@ -1304,8 +1298,6 @@
         </property>
       </activation>
       <properties>
-        <!-- The part that does TLS. Quarkus 3.34 cannot build a newer one into a native executable. -->
-        <netty-handler.version>4.1.135.Final</netty-handler.version>
         <quarkus.native.enabled>true</quarkus.native.enabled>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
         <trefoil.packaged-flags/>

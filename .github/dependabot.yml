@@ -34,8 +34,6 @@ updates:
       # Quarkus needs Vert.x 4.5.
       - dependency-name: "io.vertx:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
-      # It follows netty-bom, except in the native executable, which needs an older version.
-      - dependency-name: "io.netty:netty-handler"
       # Update it by hand, to the version that Netty expects.
       - dependency-name: "com.aayushatharva.brotli4j:*"
       # Lettuce 7 needs Netty 4.2.
