@@ -34,6 +34,9 @@ public final class RespTransaction {
   /// About the memory of a watched key.
   private static final int WATCH_BYTES = 1 << 10;
 
+  /// About the memory that EXEC needs for each queued command.
+  private static final int PLAN_BYTES = 300;
+
   /// The time from the first WATCH or MULTI to EXEC. It is long enough for a person who types.
   private static final int MAX_MINUTES = 5;
 
@@ -118,6 +121,7 @@ public final class RespTransaction {
     }
     if (aborted == null) {
       take(size);
+      memory.grow(PLAN_BYTES);
       queued.add(new Queued(command, words));
     }
     return QUEUED;
@@ -137,6 +141,11 @@ public final class RespTransaction {
   }
 
   private Uni<Reply> watch(List<Bytes> words) {
+    if (words.size() - 1 > Operation.Transaction.MAX_SIZE) {
+      abort("its WATCH failed");
+      throw new CommandException(
+          "ERR WATCH takes at most " + Operation.Transaction.MAX_SIZE + " keys.");
+    }
     return Multi.createFrom()
         .iterable(words.subList(1, words.size()))
         .map(session::stored)

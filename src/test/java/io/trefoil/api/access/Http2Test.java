@@ -1,11 +1,14 @@
 package io.trefoil.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.trefoil.WaitLimit;
 import io.trefoil.api.ApiTest;
+import io.trefoil.service.Budget;
+import io.trefoil.service.ClientMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -30,6 +33,7 @@ class Http2Test extends ApiTest {
   private static final int MAX = 1 << 20;
 
   @Inject Vertx vertx;
+  @Inject ClientMemory memory;
 
   private HttpClient client;
 
@@ -86,6 +90,17 @@ class Http2Test extends ApiTest {
       assertEquals(full.statusCode(), head.statusCode());
       assertEquals(full.getHeader("Content-Type"), head.getHeader("Content-Type"));
     }
+  }
+
+  @Test
+  void anOpenRequestTakesMemoryOfItsClient() throws Exception {
+    exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer());
+    Budget budget = memory.connections();
+    try (Budget.Hold others = budget.open("others")) {
+      assertTrue(others.count(budget.capacity() - budget.used()));
+      assertEquals(429, exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer()).statusCode());
+    }
+    assertEquals(204, exchange(HttpMethod.PUT, "/v1/kv/k", Buffer.buffer("v")).statusCode());
   }
 
   private HttpClientResponse exchange(HttpMethod method, String target, Buffer body)

@@ -129,6 +129,15 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
+  void aWatchOfTooManyKeysIsRefusedBeforeAnyIsRead() throws IOException {
+    start()
+        .expect(
+            "WATCH" + " a".repeat(1_001) + "; MULTI; INCR a; EXEC",
+            "-ERR WATCH takes at most 1000 keys.; +OK; +QUEUED; -EXECABORT *");
+    assertEquals("", operations());
+  }
+
+  @Test
   void aTransactionWithoutMemoryDoesNothing() throws IOException {
     RawResp client = start();
     try (var _ = services.memory().requests().take("other", 30 * MIB);
