@@ -26,4 +26,11 @@ public final class CommandException extends RuntimeException {
   public Reply reply() {
     return new Reply.Failure(getMessage());
   }
+
+  /// The refusal of a list of arguments beyond its limit.
+  ///
+  /// @param what the arguments, such as `keys`
+  public static CommandException tooMany(String command, int most, String what) {
+    return new CommandException("ERR %s takes at most %d %s.".formatted(command, most, what));
+  }
 }

@@ -143,14 +143,14 @@ public final class RespTransaction {
   private Uni<Reply> watch(List<Bytes> words) {
     if (words.size() - 1 > Operation.Transaction.MAX_SIZE) {
       abort("its WATCH failed");
-      throw new CommandException(
-          "ERR WATCH takes at most " + Operation.Transaction.MAX_SIZE + " keys.");
+      throw CommandException.tooMany("WATCH", Operation.Transaction.MAX_SIZE, "keys");
     }
     return Multi.createFrom()
         .iterable(words.subList(1, words.size()))
         .map(session::stored)
         .onItem()
-        .call(key -> state(key).invoke(now -> remember(key, now)))
+        .transformToUni(key -> state(key).invoke(now -> remember(key, now)))
+        .merge(Session.KEYS_AT_ONCE)
         .onItem()
         .ignoreAsUni()
         .onFailure()

@@ -27,6 +27,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /// writes.
 public final class ServerCommands {
 
+  private static final int MAX_NAMES = 1_000;
+
   /// The version by which libraries choose their commands.
   static final String REDIS_VERSION = "7.2.4";
 
@@ -113,8 +115,11 @@ public final class ServerCommands {
   private Reply command(List<Bytes> words) {
     List<Bytes> names = words.subList(Math.min(2, words.size()), words.size());
     String subcommand = words.size() == 1 ? "INFO" : words.get(1).upper();
-    if (names.size() > (subcommand.equals("COUNT") || subcommand.equals("LIST") ? 0 : 1_000)) {
+    if (!names.isEmpty() && (subcommand.equals("COUNT") || subcommand.equals("LIST"))) {
       throw CommandException.arity("command");
+    }
+    if (names.size() > MAX_NAMES) {
+      throw CommandException.tooMany("COMMAND", MAX_NAMES, "names");
     }
     return switch (subcommand) {
       case "COUNT" -> Reply.of(table.size());

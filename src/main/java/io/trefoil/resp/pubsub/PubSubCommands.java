@@ -107,7 +107,7 @@ public final class PubSubCommands {
   private static Uni<Reply> inspect(Session session, List<Bytes> words) {
     String subcommand = words.get(1).upper();
     return switch (subcommand) {
-      case "NUMSUB", "SHARDNUMSUB" -> counts(session, atMost(MAX_COUNTED, words));
+      case "NUMSUB", "SHARDNUMSUB" -> counts(session, words);
       case "CHANNELS", "SHARDCHANNELS" -> names(session, atMost(1, words)).map(Reply::bulks);
       case "NUMPAT" -> names(session, atMost(0, words)).map(names -> Reply.of(names.size()));
       default ->
@@ -124,6 +124,9 @@ public final class PubSubCommands {
   }
 
   private static Uni<Reply> counts(Session session, List<Bytes> words) {
+    if (words.size() - 2 > MAX_COUNTED) {
+      throw CommandException.tooMany("PUBSUB " + words.get(1).upper(), MAX_COUNTED, "channels");
+    }
     List<Topic> channels = topics(kindOf(words), words, 2);
     channels.forEach(channel -> session.caller().require(channel.toRead()));
     return session

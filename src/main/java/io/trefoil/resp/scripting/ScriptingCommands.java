@@ -122,7 +122,7 @@ public final class ScriptingCommands {
       throw CommandException.arity("script|exists");
     }
     if (hashes.size() > MAX_HASHES) {
-      throw new CommandException("ERR SCRIPT EXISTS takes at most " + MAX_HASHES + " hashes.");
+      throw CommandException.tooMany("SCRIPT EXISTS", MAX_HASHES, "hashes");
     }
     return Multi.createFrom()
         .iterable(hashes)

@@ -77,6 +77,11 @@ final class StoreRepair {
   static void runIfDue(DataDirectory directory, StoreCodecs codecs, long memoryBytes)
       throws RocksDBException, IOException {
     Path old = directory.repairFolder();
+    if (Files.isDirectory(old)
+        && Folders.isEmpty(old)
+        && Files.exists(directory.databaseFolder())) {
+      Folders.delete(old); // An operator has made it. A repair would have moved the database there.
+    }
     if (Files.exists(directory.damageFile())) {
       if (Files.notExists(old)) {
         moveDatabase(directory, old);

@@ -138,6 +138,10 @@ class PubSubTest extends TestPort {
     client.expect(
         "PSUBSCRIBE" + many + "; PSUBSCRIBE a",
         "-NOTDONE *subscription-memory*; [psubscribe, a, :1]");
+    connect()
+        .expect(
+            "PUBSUB NUMSUB" + " c".repeat(1_001) + "; COMMAND INFO" + " get".repeat(1_001),
+            "-ERR PUBSUB NUMSUB takes at most 1000 channels.; -ERR COMMAND takes at most 1000 names.");
     for (String command : List.of("SUBSCRIBE", "PUNSUBSCRIBE")) {
       client.expect(command + " c".repeat(50_001), "-ERR A command names at most 50000 channels*");
     }

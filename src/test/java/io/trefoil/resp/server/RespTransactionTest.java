@@ -129,6 +129,15 @@ class RespTransactionTest extends TestPort {
   }
 
   @Test
+  void theKeysOfAWatchDoNotWaitForEachOther() throws IOException {
+    RawResp client = start();
+    client.send(RawResp.encode("WATCH slow a"));
+    await(() -> operations().contains("Get a"));
+    node.gate.complete(null);
+    assertEquals("+OK", client.read());
+  }
+
+  @Test
   void aWatchOfTooManyKeysIsRefusedBeforeAnyIsRead() throws IOException {
     start()
         .expect(

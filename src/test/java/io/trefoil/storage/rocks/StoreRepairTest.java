@@ -119,6 +119,14 @@ class StoreRepairTest {
   }
 
   @Test
+  void anEmptyFolderForRepairsCostsNoStore() throws Exception {
+    Files.createDirectory(filled.path.resolve("repair"));
+
+    assertEquals(before.id(), filled.reopen().recovered().id());
+    assertKeysAreThereExcept(List.of());
+  }
+
+  @Test
   void aListingDoesNotTakeADamagedBlockForAbsentKeys() throws Exception {
     FileDamage.BIT_IN_THE_MIDDLE.applyTo(table("default"));
     RocksStore store = filled.reopen();
