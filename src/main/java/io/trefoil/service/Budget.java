@@ -69,7 +69,8 @@ public final class Budget {
     return new Budget(name, name, new Allowance(most), false);
   }
 
-  /// A budget for memory that is shared out like [a number of things][#ofCount].
+  /// A budget for memory that is shared out like [a number of things][#ofCount]. The shares refer
+  /// to its ceiling, so that they do not shrink while reads fill the pool.
   public static Budget ofEqualParts(String name, Allowance memory) {
     return new Budget(name, "bytes of " + name, memory, false);
   }
@@ -202,12 +203,13 @@ public final class Budget {
     private long room(Purpose purpose, boolean isOnly) {
       long own = held.getOrDefault(client, 0L);
       long used = used();
-      long capacity = capacity();
       if (hasPurposes) {
+        long capacity = capacity();
         long share = capacity * (purpose.ofClient + (isOnly ? 1 : 0)) / 8;
         return Math.min(share - own, capacity * purpose.ofAll / 8 - used);
       }
-      return isOnly ? capacity - used : (capacity - used + own) / 2 - own;
+      long left = allowance.ceiling() - used;
+      return isOnly ? left : (left + own) / 2 - own;
     }
 
     @GuardedBy("Budget.this")

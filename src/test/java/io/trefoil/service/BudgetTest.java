@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.memory.Allowance;
+import io.trefoil.core.memory.MemoryPool;
+import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.memory.TestPools;
 import io.trefoil.service.problem.ProblemException;
 import java.util.List;
@@ -99,6 +101,22 @@ class BudgetTest {
 
     assertTrue(last.count(MIB), "a hold can always shrink");
     assertEquals(5 * MIB + SMALL, budget.used());
+  }
+
+  /// Reads take whatever is free, and give it back at once.
+  @Test
+  void oneAddressGets10000ConnectionsWhileReadsFillThePool() {
+    MemoryPool pool = MemoryPool.within(185 * MIB);
+    Allowance reads = pool.open(MemoryUse.READS);
+    Budget connections = ClientMemory.of(pool).connections();
+    for (int i = 0; i < 10_000; i++) {
+      reads.resize(0);
+      reads.resize(reads.room());
+      connections.take("a", 4_300);
+    }
+
+    assertTrue(fill(connections, "a", 4_300) < 11_000 * 4_300);
+    connections.take("b", 4_300);
   }
 
   @Test

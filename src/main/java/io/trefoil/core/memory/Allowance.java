@@ -32,6 +32,10 @@ public final class Allowance {
     return used;
   }
 
+  public long ceiling() {
+    return ceiling;
+  }
+
   /// How much more could be taken now.
   public long room() {
     long available = Math.max(0, guarantee - used) + Math.max(0, pool.free() - headroom);

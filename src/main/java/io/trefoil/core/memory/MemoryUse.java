@@ -24,7 +24,7 @@ public enum MemoryUse {
 
   // What this node's own clients send and wait for.
   /// Also the heads of their requests.
-  CONNECTIONS(2, 96, 4),
+  CONNECTIONS(2, 88, 4),
   UNAUTHENTICATED(1, 8, 8),
   REQUESTS(4, 36, 8),
   /// Also published messages on their way to subscribers.
