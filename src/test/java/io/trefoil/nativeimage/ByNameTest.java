@@ -62,7 +62,7 @@ class ByNameTest {
           "api.snapshot.SnapshotResource.page -> Response.ok",
           "api.snapshot.SnapshotResource.taken -> Response.ok",
           // Maps and lists.
-          "api.kv.BoundedJson.parse -> ObjectMapper.readValue",
+          "api.http.BoundedJson.parse -> ObjectMapper.readValue",
           // JsonNodes, which write themselves.
           "cli.access.KubernetesSecrets.send -> ObjectMapper.readValue",
           "cli.access.KubernetesSecrets.send -> ObjectMapper.writeValue",
