@@ -28,6 +28,7 @@ class ByNameTest {
           "runtime.settings.Setting.declaredIn -> Method.getName",
           "runtime.settings.Setting.declaredIn -> Method.getReturnType",
           // A view of an array, which names no member.
+          "storage.rocks.RegisterKey.<clinit> -> MethodHandles.byteArrayViewVarHandle",
           "wire.codec.ProtoWriter.<clinit> -> MethodHandles.byteArrayViewVarHandle",
           // Registered in reachability-metadata.json.
           "cli.lock.CaughtSignals.install -> Class.forName",

@@ -164,7 +164,7 @@ public final class SnapshotCodec {
     if (!selection.prefix().isEmpty()) {
       out.string(FetchPart.PREFIX_FIELD_NUMBER, selection.prefix());
     }
-    selection.after().ifPresent(key -> out.string(FetchPart.AFTER_FIELD_NUMBER, key.text()));
+    selection.after().ifPresent(key -> out.key(FetchPart.AFTER_FIELD_NUMBER, key));
     out.uint32(FetchPart.MOST_FIELD_NUMBER, selection.most());
   }
 
@@ -184,17 +184,17 @@ public final class SnapshotCodec {
     for (StoredRegister stored : records.registers()) {
       int each = out.begin(PartPage.ENTRIES_FIELD_NUMBER);
       Register register = stored.register();
-      out.string(PartEntry.KEY_FIELD_NUMBER, stored.key().text());
+      out.key(PartEntry.KEY_FIELD_NUMBER, stored.key());
       ModelCodec.encode(out, PartEntry.ACCEPTED_FIELD_NUMBER, register.accepted());
       RecordCodec.encode(
           out, PartEntry.RECORD_FIELD_NUMBER, register.record(), register.accepted());
       out.end(each);
     }
-    records.end().ifPresent(key -> out.string(PartPage.END_FIELD_NUMBER, key.text()));
+    records.end().ifPresent(key -> out.key(PartPage.END_FIELD_NUMBER, key));
   }
 
   private static StoredRegister entry(ProtoReader in) throws UndecodableException {
-    Key key = ModelCodec.key(in.string(PartEntry.KEY_FIELD_NUMBER));
+    Key key = in.key(PartEntry.KEY_FIELD_NUMBER);
     Ballot accepted = ModelCodec.drawn(in.message(PartEntry.ACCEPTED_FIELD_NUMBER));
     Optional<Record> record = RecordCodec.record(in, PartEntry.RECORD_FIELD_NUMBER, accepted);
     unless(record.isPresent(), "record");

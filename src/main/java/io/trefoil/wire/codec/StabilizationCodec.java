@@ -168,7 +168,7 @@ public final class StabilizationCodec {
     out.uint32(FetchPage.PARTITION_FIELD_NUMBER, fetch.partition());
     out.varint(FetchPage.EPOCH_FIELD_NUMBER, fetch.epoch());
     out.fixed64(FetchPage.MASK_FIELD_NUMBER, fetch.mask());
-    fetch.after().ifPresent(key -> out.string(FetchPage.AFTER_FIELD_NUMBER, key.text()));
+    fetch.after().ifPresent(key -> out.key(FetchPage.AFTER_FIELD_NUMBER, key));
     encodeKeys(out, FetchPage.KEYS_FIELD_NUMBER, fetch.keys());
     out.end(message);
   }
@@ -189,13 +189,13 @@ public final class StabilizationCodec {
 
   private static void encode(ProtoWriter out, int field, Page page) {
     int message = out.begin(field);
-    page.after().ifPresent(key -> out.string(CopyPage.AFTER_FIELD_NUMBER, key.text()));
+    page.after().ifPresent(key -> out.key(CopyPage.AFTER_FIELD_NUMBER, key));
     for (StoredRegister entry : page.entries()) {
       if (entry.register().record().isPresent()) {
         encode(out, CopyPage.ENTRIES_FIELD_NUMBER, entry);
       }
     }
-    page.next().ifPresent(key -> out.string(CopyPage.NEXT_FIELD_NUMBER, key.text()));
+    page.next().ifPresent(key -> out.key(CopyPage.NEXT_FIELD_NUMBER, key));
     ModelCodec.encodeUnless(out, CopyPage.FLOOR_FIELD_NUMBER, page.floor(), Ballot.ZERO);
     for (StoredRegister entry : page.entries()) {
       if (entry.register().record().isEmpty()) {
@@ -219,7 +219,7 @@ public final class StabilizationCodec {
   private static void encode(ProtoWriter out, int field, StoredRegister entry) {
     int message = out.begin(field);
     Register register = entry.register();
-    out.string(CopyEntry.KEY_FIELD_NUMBER, entry.key().text());
+    out.key(CopyEntry.KEY_FIELD_NUMBER, entry.key());
     ModelCodec.encodeUnless(out, CopyEntry.ACCEPTED_FIELD_NUMBER, register.accepted(), Ballot.ZERO);
     RecordCodec.encode(out, CopyEntry.RECORD_FIELD_NUMBER, register);
     ModelCodec.encodeUnless(
@@ -228,7 +228,7 @@ public final class StabilizationCodec {
   }
 
   private static StoredRegister entry(ProtoReader in) throws UndecodableException {
-    Key key = ModelCodec.key(in.string(CopyEntry.KEY_FIELD_NUMBER));
+    Key key = in.key(CopyEntry.KEY_FIELD_NUMBER);
     Ballot accepted = ModelCodec.drawn(in.message(CopyEntry.ACCEPTED_FIELD_NUMBER));
     Register register = RecordCodec.accepting(in.message(CopyEntry.RECORD_FIELD_NUMBER), accepted);
     Ballot promised = accepted.max(ModelCodec.ballot(in.message(CopyEntry.PROMISED_FIELD_NUMBER)));
@@ -236,7 +236,7 @@ public final class StabilizationCodec {
   }
 
   private static StoredRegister promise(ProtoReader in) throws UndecodableException {
-    Key key = ModelCodec.key(in.string(CopyEntry.KEY_FIELD_NUMBER));
+    Key key = in.key(CopyEntry.KEY_FIELD_NUMBER);
     unless(
         !in.has(CopyEntry.ACCEPTED_FIELD_NUMBER) && !in.has(CopyEntry.RECORD_FIELD_NUMBER),
         "record");
@@ -294,7 +294,7 @@ public final class StabilizationCodec {
   }
 
   private static void encodeKeys(ProtoWriter out, int field, List<Key> keys) {
-    keys.forEach(key -> out.string(field, key.text()));
+    keys.forEach(key -> out.key(field, key));
   }
 
   private static List<Key> keys(ProtoReader in, int field, int maxCount)
@@ -302,7 +302,7 @@ public final class StabilizationCodec {
     List<Key> keys = new ArrayList<>();
     while (in.has(field)) {
       unless(keys.size() < maxCount, "keys");
-      keys.add(ModelCodec.key(in.string(field)));
+      keys.add(in.key(field));
     }
     return keys;
   }

@@ -40,14 +40,14 @@ final class TransactionCodec {
 
   private static void encode(ProtoWriter out, int field, LockId id) {
     int message = out.begin(field);
-    out.string(ModelProto.LockId.KEY_FIELD_NUMBER, id.key().text());
+    out.key(ModelProto.LockId.KEY_FIELD_NUMBER, id.key());
     ModelCodec.encode(out, ModelProto.LockId.VERSION_FIELD_NUMBER, id.version().ballot());
     out.end(message);
   }
 
   private static LockId lockId(ProtoReader in) throws UndecodableException {
     return new LockId(
-        ModelCodec.key(in.string(ModelProto.LockId.KEY_FIELD_NUMBER)),
+        in.key(ModelProto.LockId.KEY_FIELD_NUMBER),
         new Version(ModelCodec.drawn(in.message(ModelProto.LockId.VERSION_FIELD_NUMBER))));
   }
 

@@ -5,6 +5,7 @@ import static io.trefoil.wire.codec.UndecodableException.unless;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.node.Envelope;
+import io.trefoil.wire.codec.EncodedFields;
 import io.trefoil.wire.codec.ModelCodec;
 import io.trefoil.wire.codec.ProtoReader;
 import io.trefoil.wire.codec.ProtoWriter;
@@ -104,7 +105,7 @@ public final class PacketCodec {
       int version,
       Consumer<ProtoWriter> head,
       List<EncodedMessage> messages) {
-    ProtoWriter.Measured fields = ProtoWriter.measure(head);
+    EncodedFields fields = ProtoWriter.encode(head);
     int size = fields.bytes();
     for (EncodedMessage message : messages) {
       size += message.bytes();

@@ -96,7 +96,7 @@ class JsonAnswersTest extends ApiTest {
         Arrays.stream(whole.getActualTypeArguments()).forEach(part -> collect(part, names));
       }
       // ViewJson writes the values of the core as scalars, without their components.
-      case Class<?> value when value.isRecord() && value.getName().startsWith("io.trefoil.core.") ->
+      case Class<?> value when !value.isEnum() && value.getName().startsWith("io.trefoil.core.") ->
           names.add(value.getName());
       case Class<?> record when record.isRecord() && names.add(record.getName()) -> {
         for (RecordComponent part : record.getRecordComponents()) {
