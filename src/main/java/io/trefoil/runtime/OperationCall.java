@@ -6,8 +6,8 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
 import java.util.function.Consumer;
 
-/// A client's operation, on the event bus from the facade to the node's host. Everything else that
-/// the facade asks for is a [NodeCall].
+/// A client's operation, in a list on the event bus from the facade to the node's host. Everything
+/// else that the facade asks for is a [NodeCall].
 ///
 /// @param parent the trace that it belongs to
 /// @param client takes the outcome, on the node's event loop
