@@ -2,7 +2,6 @@ package io.trefoil.transport.message;
 
 import io.vertx.core.Context;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,7 @@ public final class AddressCache {
   private final Map<String, Entry> entries = new HashMap<>();
 
   private static final class Entry {
-    private Optional<String> literal = Optional.empty();
+    private Optional<InetAddress> address = Optional.empty();
     private long resolvedAt;
     private boolean resolving;
     private boolean used;
@@ -29,15 +28,15 @@ public final class AddressCache {
     this.context = context;
   }
 
-  /// The literal address of a host; empty while a name is not resolved yet. The answer may be a few
-  /// seconds old.
-  public Optional<String> literal(String host) {
+  /// The address of a host; empty while a name is not resolved yet. The answer may be a few seconds
+  /// old.
+  public Optional<InetAddress> of(String host) {
     Entry entry = entries.get(host);
     if (entry == null) {
       entry = new Entry();
       entries.put(host, entry);
-      if (isLiteral(host)) {
-        entry.literal = Optional.of(host);
+      entry.address = literal(host);
+      if (entry.address.isPresent()) {
         entry.resolving = true;
       } else {
         resolve(host, entry);
@@ -46,7 +45,7 @@ public final class AddressCache {
       resolve(host, entry);
     }
     entry.used = true;
-    return entry.literal;
+    return entry.address;
   }
 
   /// Forgets the hosts that were not used since the last call.
@@ -55,11 +54,11 @@ public final class AddressCache {
     entries.values().forEach(entry -> entry.used = false);
   }
 
-  private static boolean isLiteral(String host) {
+  private static Optional<InetAddress> literal(String host) {
     try {
-      return InetAddress.ofLiteral(host) != null;
+      return Optional.of(InetAddress.ofLiteral(host));
     } catch (IllegalArgumentException _) {
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -67,17 +66,13 @@ public final class AddressCache {
     entry.resolving = true;
     entry.resolvedAt = System.nanoTime();
     context
-        .executeBlocking(() -> lookUp(host), false)
+        .executeBlocking(() -> InetAddress.getByName(host), false)
         .onComplete(
             found -> {
               entry.resolving = false;
               if (found.succeeded()) {
-                entry.literal = Optional.of(found.result());
+                entry.address = Optional.of(found.result());
               }
             });
-  }
-
-  private static String lookUp(String host) throws UnknownHostException {
-    return InetAddress.getByName(host).getHostAddress();
   }
 }

@@ -15,6 +15,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.impl.NetSocketInternal;
+import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -131,7 +132,7 @@ public final class OutgoingStream {
   }
 
   private void connect() {
-    Optional<String> host = addresses.literal(destination.host());
+    Optional<String> host = addresses.of(destination.host()).map(InetAddress::getHostAddress);
     if (host.isEmpty()) {
       backOff("unresolved");
       return;
