@@ -27,6 +27,9 @@ public final class AllowedHosts {
   /// Whether only browsers are checked. An `open` node may have any name, unless it lists some.
   private final boolean checksOnlyBrowsers;
 
+  /// A host that even browsers may name. Nearly all requests name the same one.
+  private volatile String lastAllowed = "localhost";
+
   /// @param isAllowedSite whether the pages of an origin may use this node
   public AllowedHosts(TrefoilSettings.Security settings, Predicate<String> isAllowedSite) {
     this.names = settings.hostNames().orElse(List.of());
@@ -37,7 +40,12 @@ public final class AllowedHosts {
   /// @throws ProblemException if the request names another host
   public void check(HttpServerRequest request) {
     String host = RequestCheck.hostOf(request);
-    if (host != null && !allow(host, RequestCheck.isBrowser(request.headers()))) {
+    if (host == null || host.equals(lastAllowed)) {
+      return;
+    }
+    if (allow(host, true)) {
+      lastAllowed = host;
+    } else if (!allow(host, RequestCheck.isBrowser(request.headers()))) {
       throw new ProblemException(
           Problem.of(
               ProblemKind.CROSS_SITE,
