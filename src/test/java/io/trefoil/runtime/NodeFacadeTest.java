@@ -17,7 +17,9 @@ import io.vertx.core.eventbus.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,35 @@ class NodeFacadeTest {
     vertx.eventBus().localConsumer(OperationCall.addressOf(NODE), _ -> {});
 
     assertEquals(new Outcome.Unknown(new Outcome.Reason.Forgotten()), execute());
+  }
+
+  @Test
+  void operationsShareAMessageAndNoCallOvertakesThem() {
+    List<String> heard = new CopyOnWriteArrayList<>();
+    Outcome absent = new Outcome.Found(Optional.empty());
+    var outcomes = new LinkedBlockingQueue<Outcome>();
+    vertx.runOnContext(
+        _ -> {
+          vertx.eventBus().localConsumer(NODE, _ -> heard.add("call"));
+          vertx
+              .eventBus()
+              .<List<OperationCall>>localConsumer(
+                  OperationCall.addressOf(NODE),
+                  calls -> {
+                    heard.add(calls.body().size() + " operations");
+                    calls.body().forEach(call -> call.client().accept(absent));
+                  });
+          Request request = Request.of(new Operation.Inspect(new Key("a")));
+          facade.execute(request, Source.HOST).subscribe().with(outcomes::add);
+          facade.execute(request, Source.HOST).subscribe().with(outcomes::add);
+          facade.ring().subscribe().with(_ -> {}, _ -> {});
+        });
+
+    Awaitility.await()
+        .atMost(WaitLimit.MAX_WAIT)
+        .until(() -> outcomes.size() == 2 && heard.size() == 2);
+    assertEquals(List.of("2 operations", "call"), heard);
+    assertEquals(List.of(absent, absent), List.copyOf(outcomes));
   }
 
   private Outcome execute() {
