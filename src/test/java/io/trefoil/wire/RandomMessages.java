@@ -400,8 +400,8 @@ public final class RandomMessages {
   }
 
   private RegisterMessage.Accept accept() {
-    RoundId id = roundId();
-    return new RegisterMessage.Accept(id, location(), proposal(), id.operation() % 2 == 0);
+    return new RegisterMessage.Accept(
+        roundId(), location(), proposal(), values.maybe(values::ballotOrZero));
   }
 
   private RegisterMessage.Settled settled() {

@@ -25,10 +25,10 @@ public enum Rule {
   /// replica accepts each further step before it is sent to others. Otherwise the next step could
   /// build on an older state, and undo an acknowledged write.
   ACCEPT_OWN_STEP_FIRST,
-  /// The first write of a key is proposed with only the proposer's own promise. Another voter
-  /// accepts it only if it has no record for the key either, and no later horizon. Otherwise the
+  /// The first write of a term is proposed with only the proposer's own promise. Another voter
+  /// accepts it only if it has no later record for the key, and no later horizon. Otherwise the
   /// write would replace a value that the proposer has missed.
-  ACCEPT_FIRST_WRITE_IF_EMPTY,
+  ACCEPT_FIRST_WRITE_IF_NOT_AHEAD,
   /// The proposer's own replica accepts a first write only after another voter has. Otherwise a
   /// write that the others refuse would still have the highest ballot, and win the next prepare.
   ACCEPT_OWN_FIRST_WRITE_LAST,

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The first write of a key, for which only the proposer's own replica promises.
+/// The first write of a term, for which only the proposer's own replica promises.
 class FirstWritesTest extends RegisterScript {
 
   @Test
@@ -31,6 +31,44 @@ class FirstWritesTest extends RegisterScript {
     for (int voter = 0; voter < 3; voter++) {
       assertEquals(second.ballot(), network.site(voter).register(KEY).accepted());
     }
+  }
+
+  @Test
+  void aRestartedProposerNeedsNoPrepareAtOtherVoters() {
+    write(add(1), 0, 1, 2);
+    network.site(0).start();
+    isLost = packet -> packet.message() instanceof Prepare && to(packet) != 0;
+    write(add(1), 0, 1, 2);
+    assertEquals("2", read(1, 2));
+  }
+
+  @Test
+  void aVoterThatIsBehindAcceptsToo() {
+    write(add(1), 0, 1, 2);
+    write(add(1), 0, 1);
+    network.site(0).start();
+    isLost = packet -> packet.message() instanceof Prepare && to(packet) != 0;
+    write(add(1), 0, 2);
+    assertEquals("3", read(0, 2));
+  }
+
+  @Test
+  void anOlderClusterPreparesAKeyThatHasARecord() {
+    network.version = Accept.IF_AT_MOST_VERSION - 1;
+    write(add(1), 0, 1, 2);
+    network.site(0).start();
+    List<Accept> accepts = collect(Accept.class);
+    write(add(1), 0, 1, 2);
+    assertFalse(accepts.isEmpty() || accepts.stream().anyMatch(a -> a.ifAtMost().isPresent()));
+  }
+
+  @Test
+  void aRestartedProposerWhoseClockIsAheadEndsNoValue() {
+    write(put("a").expiringAfter(600_000), 0, 1, 2);
+    network.site(0).aheadMillis = 3_600_000;
+    network.site(0).start();
+    ask(put("b", new Condition.Absent()), 0, 1, 2);
+    assertEquals("a", read(1, 2));
   }
 
   @Test
@@ -45,7 +83,7 @@ class FirstWritesTest extends RegisterScript {
     adopt(ReplicaSet.of(2, ids(0, 1, 2, 3, 4)), 0, 1, 2, 3, 4);
     List<Accept> accepts = collect(Accept.class);
     write(put("a"), 0, 1, 2, 3, 4);
-    assertFalse(accepts.stream().anyMatch(Accept::ifEmpty));
+    assertFalse(accepts.stream().anyMatch(accept -> accept.ifAtMost().isPresent()));
   }
 
   /// Nodes 0 and 3 are empty, and are no quorum of the old voters.
@@ -63,7 +101,7 @@ class FirstWritesTest extends RegisterScript {
     network.site(0).diskHangs = true;
     List<Accept> accepts = collect(Accept.class);
     write(put("a"), 0, 1, 2);
-    assertFalse(accepts.stream().anyMatch(Accept::ifEmpty));
+    assertFalse(accepts.stream().anyMatch(accept -> accept.ifAtMost().isPresent()));
   }
 
   /// Node 1 has accepted "a" when node 2 creates the key with node 0.

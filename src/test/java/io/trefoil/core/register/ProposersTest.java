@@ -66,10 +66,10 @@ class ProposersTest extends RegisterScript {
     network.site(0).start();
     List<Prepare> prepares = collect(Prepare.class);
     write(put("a"), 3, 0, 1, 2);
-    assertEquals(2, prepares.size(), "a quorum");
+    assertEquals(1, prepares.size(), "at the own replica");
     network.run(60_000);
     write(put("b"), 4, 0, 1, 2);
-    assertEquals(2, prepares.size());
+    assertEquals(1, prepares.size());
   }
 
   @Test

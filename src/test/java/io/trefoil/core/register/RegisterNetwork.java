@@ -1,5 +1,6 @@
 package io.trefoil.core.register;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
@@ -49,6 +50,9 @@ final class RegisterNetwork extends PulsedNetwork {
 
   /// The share of background work on nodes that start from now on.
   int sharePercent = 50;
+
+  /// The version of the cluster.
+  int version = ClusterVersion.NEWEST;
 
   /// Whether all disks count as full.
   boolean areDisksFull;
@@ -181,6 +185,11 @@ final class RegisterNetwork extends PulsedNetwork {
 
     private Site(int node) {
       super(RegisterNetwork.id(node), new Address("node" + node, 1));
+    }
+
+    @Override
+    public int version() {
+      return version;
     }
 
     @Override

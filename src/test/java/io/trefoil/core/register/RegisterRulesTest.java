@@ -207,14 +207,24 @@ class RegisterRulesTest extends RegisterScript {
   }
 
   /// Node 0 takes the second addition for the first write of the key.
-  @RuleTest({Rule.ACCEPT_FIRST_WRITE_IF_EMPTY, Rule.ACCEPT_OWN_FIRST_WRITE_LAST})
+  @RuleTest({Rule.ACCEPT_FIRST_WRITE_IF_NOT_AHEAD, Rule.ACCEPT_OWN_FIRST_WRITE_LAST})
   void aProposerThatHasMissedAKeyDoesNotCreateItAgain() {
     write(add(5), 1, 2);
     write(add(1), 0, 1, 2);
     assertEquals("6", read(1, 2));
   }
 
-  @RuleTest(Rule.END_TERMS_AT_RESTART)
+  /// Node 0 builds the third addition on the first.
+  @RuleTest({Rule.ACCEPT_FIRST_WRITE_IF_NOT_AHEAD, Rule.ACCEPT_OWN_FIRST_WRITE_LAST})
+  void aRestartedProposerThatHasMissedAChangeDoesNotUndoIt() {
+    write(add(1), 0, 1, 2);
+    write(add(5), 1, 2);
+    network.site(0).start();
+    write(add(1), 0, 1, 2);
+    assertEquals("7", read(1, 2));
+  }
+
+  @RuleTest({Rule.END_TERMS_AT_RESTART, Rule.ACCEPT_FIRST_WRITE_IF_NOT_AHEAD})
   void aProposerWhoseLastStepWasNotOnItsDiskLosesNoChange() {
     write(add(1), 0, 1, 2);
     network.site(0).diskHangs = true;

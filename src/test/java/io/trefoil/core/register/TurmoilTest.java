@@ -55,7 +55,7 @@ class TurmoilTest {
   /// Without one of these rules many histories break, whatever the seeds are.
   @ParameterizedTest
   @EnumSource(
-      names = {"KEEP_RECEIPTS", "ACCEPT_FIRST_WRITE_IF_EMPTY", "ACCEPT_OWN_FIRST_WRITE_LAST"})
+      names = {"KEEP_RECEIPTS", "ACCEPT_FIRST_WRITE_IF_NOT_AHEAD", "ACCEPT_OWN_FIRST_WRITE_LAST"})
   @Tag("slow")
   void theCheckNoticesAWriteThatIsLostOrDoneTwice(Rule rule) {
     Set<Rule> others = EnumSet.complementOf(EnumSet.of(rule));

@@ -1,5 +1,6 @@
 package io.trefoil.simulation.transcript;
 
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.operation.Outcome;
@@ -10,6 +11,10 @@ import java.util.stream.Collectors;
 /// Texts for the messages of the registers.
 record RegisterWords(Names names) {
 
+  private String condition(Ballot ifAtMost) {
+    return ifAtMost.equals(Ballot.ZERO) ? "if empty " : "if at most " + names.ballot(ifAtMost) + ", ";
+  }
+
   String of(RegisterMessage message) {
     return switch (message) {
       case RegisterMessage.Read m ->
@@ -17,7 +22,8 @@ record RegisterWords(Names names) {
       case RegisterMessage.Prepare m ->
           "Prepare " + names.ballot(m.ballot()) + " for " + location(m.location());
       case RegisterMessage.Accept m ->
-          (m.ifEmpty() ? "Accept if empty " : "Accept ")
+          "Accept "
+ + m.ifAtMost().map(this::condition).orElse("")
               + names.ballot(m.proposal().ballot())
               + " for "
               + location(m.location())

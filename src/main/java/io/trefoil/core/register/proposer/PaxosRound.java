@@ -1,5 +1,6 @@
 package io.trefoil.core.register.proposer;
 
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
@@ -39,11 +40,11 @@ import java.util.function.BiFunction;
 /// shares a voter with the quorum of a step. That voter either promised first and refuses the step,
 /// or accepted first and reports the step to the rival.
 ///
-/// The *first write* of a key saves the round trip of the prepare, if any two voters are a quorum.
-/// Only the own replica is asked to promise. If it is empty, the round evaluates the empty state,
-/// and asks the other voters to accept the result if they are empty, too. Such a voter promises and
-/// accepts in one step. Together with this node it is a quorum that has promised and reported
-/// nothing, so it accepts only what an ordinary prepare would have allowed (decision 0091).
+/// The *first write* of a term saves the round trip of the prepare, if any two voters are a quorum.
+/// Only the own replica is asked to promise. The round evaluates its state, and asks the other
+/// voters to accept the result unless they have accepted a higher ballot. Such a voter promises and
+/// accepts in one step. Together with this node it is a quorum that has promised and reported no
+/// later state, so it accepts only what an ordinary prepare would have allowed (decision 0091).
 ///
 /// A round makes one attempt, and reports one [Result]. Its [KeyQueue] decides when to try again.
 final class PaxosRound {
@@ -118,11 +119,12 @@ final class PaxosRound {
   void begin(Register own, RegisterTurn turn) {
     state = own;
     boolean skipsPrepare = maySkipPrepare(own);
+    boolean triesFirstWrite = !skipsPrepare && mayTryFirstWrite(own);
     term.roundBegins();
     if (skipsPrepare) {
       recall(own, turn);
     } else {
-      prepare(turn);
+      prepare(triesFirstWrite ? QuorumCall.Audience.SELF : work.audience(), turn);
     }
   }
 
@@ -137,32 +139,47 @@ final class PaxosRound {
   ///
   /// Voters refuse a ballot whose time is far ahead of their clocks, unless the prepare says that
   /// this is intended. It is when we have to beat such a ballot of another node.
-  private void prepare(RegisterTurn turn) {
+  private void prepare(QuorumCall.Audience audience, RegisterTurn turn) {
     Ballot ballot = context.clock().draw(voters().epoch(), term.ballotToBeat(), turn.now());
     boolean mayBeAhead = work.isRepair() || ballot.at().millis() > reachMillis(turn);
     callQuorum(
-        seemsNewKey() ? QuorumCall.Audience.SELF : work.audience(),
+        audience,
         (id, location) -> new Prepare(id, location, ballot, mayBeAhead),
         (promises, later) -> {
           isFirstWrite = !promises.isQuorum();
           Check.that(
-              !isFirstWrite || (promises.isEmptyKey() && Quorum.isMetByAnyTwo(promises.voters())),
-              "only the first write of a key goes on without a quorum of promises");
-          recall(promises.newestState(ballot), later);
+              !isFirstWrite || Quorum.isMetByAnyTwo(promises.voters()),
+              "only a first write goes on without a quorum of promises");
+          if (isFirstWrite && !promises.highestAccepted().equals(state.accepted())) {
+            prepare(work.audience(), later); // The choice of a first write was for another state.
+          } else {
+            recall(promises.newestState(ballot), later);
+          }
         },
         turn);
   }
 
-  /// Whether to try a first write. After a failed round the audience is larger, so a key that only
+  /// Whether to try a first write. After a failed round the audience is larger, so a state that only
   /// the other voters have costs one wasted round.
   ///
   /// Without a live quorum we prepare, for the same reason as in [Term#continuesFrom].
-  private boolean seemsNewKey() {
+  private boolean mayTryFirstWrite(Register own) {
     return work.audience() == QuorumCall.Audience.NEAREST
-        && state.equals(Register.EMPTY)
+        && (own.equals(Register.EMPTY) || seemsCurrent(own))
         && !work.hasOnlyReads()
         && Quorum.isMetByAnyTwo(voters())
         && context.trips().live().areQuorum(voters());
+  }
+
+  /// Whether nothing suggests that the other voters are ahead of a record. They may be if a rival is
+  /// at work, or while this node catches up after its start. A lock may have been released without
+  /// this node, and batches would wait for it in vain.
+  private boolean seemsCurrent(Register own) {
+    return context.directory().version() >= Accept.IF_AT_MOST_VERSION
+        && own.promised().equals(own.accepted())
+        && own.record().flatMap(Record::lock).isEmpty()
+        && !term.isKnownToBeOver()
+        && !context.trips().live().isDeprioritized(context.self());
   }
 
   /// Looks up the round's Idempotency-Keys in the key's idempotency table, if it has one. Otherwise
@@ -196,7 +213,7 @@ final class PaxosRound {
   private void propose(List<StoredOutcome> recalled, RegisterTurn turn) {
     boolean skippedPrepare = state.promised().equals(state.accepted());
     if (skippedPrepare && mustPrepareToExpire(turn.now())) {
-      prepare(turn);
+      prepare(work.audience(), turn);
       return;
     }
     Evaluation evaluation = change.evaluate(state, recalled, turn);
@@ -204,7 +221,7 @@ final class PaxosRound {
     if (skippedPrepare && evaluation.hasNoEffect()) {
       ended.accept(new Result.Postponed(), turn);
     } else if (skippedPrepare && !acceptAtOwnReplica(evaluation.proposal(), turn)) {
-      prepare(turn);
+      prepare(work.audience(), turn);
     } else {
       accept(evaluation, turn);
     }
@@ -243,7 +260,8 @@ final class PaxosRound {
         new Acceptance.Listener(
             (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
             this::failed);
-    ask(new Acceptance(context, work.topic(), term, next, modeFor(next.record()), listener), turn);
+    Acceptance.Mode mode = modeFor(next.record());
+    ask(new Acceptance(context, work.topic(), term, state.accepted(), next, mode, listener), turn);
   }
 
   /// A transaction's lock or decision lasts for milliseconds, and its release goes to all voters.

@@ -56,13 +56,18 @@ final class Term {
   /// that nothing was done, while a failed accept would leave their outcome unknown.
   boolean continuesFrom(Register own, ReplicaSet voters) {
     Ballot last = own.accepted();
-    return !ended.keys.contains(key)
+    return !isKnownToBeOver()
         && last.equals(own.promised())
         && last.epoch() == voters.epoch()
         && last.node().equals(context.self())
         && (context.clock().isOfThisRun(last)
             || !context.rules().contains(Rule.END_TERMS_AT_RESTART))
         && context.trips().live().areQuorum(voters);
+  }
+
+  /// Whether a refusal or a silence has [ended][#end] the term.
+  boolean isKnownToBeOver() {
+    return ended.keys.contains(key);
   }
 
   /// A round begins. It prepares if the term was over, so the hint is no longer needed.

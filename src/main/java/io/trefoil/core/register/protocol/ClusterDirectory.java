@@ -1,5 +1,6 @@
 package io.trefoil.core.register.protocol;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -19,6 +20,11 @@ public interface ClusterDirectory {
   /// The epoch of the whole cluster map; 0 while the node has no map. Each partition also has an
   /// epoch of its own ([ReplicaSet#epoch]), which rises only when its replica set changes.
   long epoch();
+
+  /// The [version][ClusterVersion] of the cluster, which limits what nodes may send.
+  default int version() {
+    return ClusterVersion.NEWEST;
+  }
 
   /// The number of partitions; 0 while the node has no map.
   int partitions();

@@ -67,14 +67,19 @@ public sealed interface RegisterMessage {
 
   /// Phase 2 of Paxos: asks the voter to accept a proposal. Answered by [Accepted].
   ///
-  /// @param ifEmpty whether this is a first write, for which only the sender has promised. The
-  ///   voter accepts it only if its own promise would have reported nothing new
-  record Accept(RoundId roundId, KeyLocation location, Proposal proposal, boolean ifEmpty)
+  /// @param ifAtMost for a first write, for which only the sender has promised: the ballot that the
+  ///   sender has accepted. The voter accepts only if its own promise would have reported no more
+  record Accept(
+      RoundId roundId, KeyLocation location, Proposal proposal, Optional<Ballot> ifAtMost)
       implements Ask {
+
+    /// The cluster version from which [#ifAtMost] may be other than [Ballot#ZERO]. An older voter
+    /// would accept without the condition.
+    public static final int IF_AT_MOST_VERSION = 14;
 
     /// A proposal for which a quorum has promised.
     public Accept(RoundId roundId, KeyLocation location, Proposal proposal) {
-      this(roundId, location, proposal, false);
+      this(roundId, location, proposal, Optional.empty());
     }
   }
 
@@ -250,7 +255,7 @@ public sealed interface RegisterMessage {
   record Accepted(RoundId roundId) implements Answer {}
 
   /// Refuses a [Prepare] or an [Accept] because its ballot is too low, or a first write because the
-  /// voter is not empty.
+  /// voter is ahead of the proposer.
   ///
   /// @param highest the voter's promise or floor, which the next ballot must exceed
   record Outbid(RoundId roundId, Ballot highest) implements Answer {}
