@@ -39,6 +39,7 @@ REFERENCE_SECONDS = 1.8
 
 # The arguments of run.py, and the targets of that run. A quota is half or a tenth of a core of the reference machine.
 TARGETS = {
+    "garbage --warm-up 120": [Target("write", "allocated_kb", most=33), Target("read", "allocated_kb", most=14)],
     "clients --brief --rounds 15 --warm-up 90": [
         Target("read, Java client (× bare)", "rate_ratio", least=0.65),
         Target("read, Java client (× bare)", "busiest_share", most=0.4),

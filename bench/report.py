@@ -18,7 +18,7 @@ OTHERS = ("etcd", "Valkey")
 LINES = (
     {"seconds": "{:.1f} s", "median_ms": "{:.1f} ms", "mean_ms": "{:.1f} ms",
      "rate": "{:,.0f}/s", "rate_ratio": "×{:.2f}", "more_resident_mib": "{:+.0f} MiB resident",
-     "whole_rate": "{:,.1f} whole batches/s"},
+     "whole_rate": "{:,.1f} whole batches/s", "allocated_kb": "{:.1f} kB"},
     {"down_seconds": "down {:.0f} s", "slow_share": "{:.1%} slow", "slowest_ms": "slowest request {:,.0f} ms"},
     {"refused_rate": "refused {:,.0f}/s", "unknown": "unknown {:,}", "client_timeouts": "client timeouts {:,}"},
     {"cpu_us": "CPU {:,.0f} µs", "cpu_us_ratio": "×{:.2f}", "more_heap_mib": "{:+.0f} MiB of live heap",

@@ -17,6 +17,7 @@ from clients import clients, retries
 from clusters import program
 from distance import distance
 from features import features
+from garbage import garbage
 from growth import growth
 from load import compiled
 from overload import CASES, overload
@@ -29,8 +30,8 @@ from volume import volume
 from workloads import ycsb
 
 PARTS = {part.__name__: part
-         for part in (speed, clients, retries, features, ycsb, volume, sizing, redis, pipelines, growth, distance, heal, restart,
-                      availability, overload)}
+         for part in (speed, garbage, clients, retries, features, ycsb, volume, sizing, redis, pipelines, growth, distance, heal,
+                      restart, availability, overload)}
 PART_DEFAULTS = {"overload": {"keys": 10_000, "seconds": 10}, "heal": {"rounds": 6}, "restart": {"rounds": 6},
                  "volume": {"keys": 500_000}, "sizing": {"keys": 10_000_000, "rounds": 10, "warm_up": 30},
                  "ycsb": {"rounds": 3, "seconds": 20},
