@@ -86,7 +86,7 @@
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
     <trefoil.processes-at-once>3</trefoil.processes-at-once>
     <!-- What the tests of the packaged application start: the jar, unless this names a native executable. -->
-    <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
+    <trefoil.packaged-flags>${trefoil.jvm-flags} ${trefoil.short-test-flags} -XX:+UseCompactObjectHeaders -XX:AOTCache=${project.build.directory}/quarkus-app/app.aot -Xlog:aot=off,cds=off</trefoil.packaged-flags>
     <trefoil.executable/>
     <!-- What a release has as its program. -->
     <trefoil.program>java</trefoil.program>

@@ -68,7 +68,7 @@ public final class Packaged {
 
   private static List<String> cache() {
     return Files.exists(CACHE)
-        ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot=off,cds=off")
+        ? List.of("-XX:+UseCompactObjectHeaders", "-XX:AOTCache=" + CACHE, "-Xlog:aot=off,cds=off")
         : List.of();
   }
 
