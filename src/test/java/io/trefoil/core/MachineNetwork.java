@@ -27,6 +27,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /// Hosts that all run the same protocol's machine, in virtual time and one thread. Each has an
 /// address, a disk and a clock that outlive its process. The same seed gives the same run.
@@ -304,7 +305,15 @@ public abstract class MachineNetwork<M, A, W, P extends Machine<M, A, W>> {
     public void take(Input<M, A> input) {
       List<Effect<M, A, W>> effects = new ArrayList<>();
       machine.ifPresent(running -> running.on(input, now(), effects::add));
-      effects.forEach(this::perform);
+      performAll(effects);
+    }
+
+    /// Without links, a read is answered at once. The writes that follow from it must not overtake
+    /// those that were emitted before.
+    protected final void performAll(List<Effect<M, A, W>> effects) {
+      Predicate<Effect<M, A, W>> goesFirst = e -> links.isEmpty() && e instanceof Effect.Persist;
+      effects.stream().filter(goesFirst).forEach(this::perform);
+      effects.stream().filter(goesFirst.negate()).forEach(this::perform);
     }
 
     /// Whether a write waits to become durable.

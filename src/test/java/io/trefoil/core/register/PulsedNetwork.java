@@ -68,7 +68,7 @@ abstract class PulsedNetwork
       List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
       running.begin(now(), effects::add);
       running.pulse();
-      effects.forEach(this::perform);
+      performAll(effects);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.trefoil.core.register;
 
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
@@ -9,6 +8,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.memory.TestPools;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
@@ -230,7 +230,7 @@ final class RegisterNetwork extends PulsedNetwork {
       List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
       machine.orElseThrow().begin(now(), effects::add);
       what.accept(machine.orElseThrow());
-      effects.forEach(this::perform);
+      performAll(effects);
     }
 
     /// Whether a listing over all partitions finds a key here.
@@ -251,7 +251,7 @@ final class RegisterNetwork extends PulsedNetwork {
       List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
       machine.orElseThrow().begin(now(), effects::add);
       machine.orElseThrow().install(0, List.of(stored), Ballot.ZERO, 1);
-      effects.forEach(this::perform);
+      performAll(effects);
     }
 
     /// The bytes of the values that wait for the disk.

@@ -577,13 +577,16 @@ final class Turmoil extends PulsedNetwork {
 
     void install(Page page) {
       RegisterMachine running = machine.orElseThrow();
+      List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
+      running.begin(now(), effects::add);
       running.copying(0, pages.stream().anyMatch(other -> other.to() == this));
-      if (view.epoch() == page.epoch()) {
+      boolean isCurrent = view.epoch() == page.epoch();
+      if (isCurrent) {
         installing = page.epoch();
-        List<Effect<RegisterMessage, RegisterAlarm, RegisterWrite>> effects = new ArrayList<>();
-        running.begin(now(), effects::add);
         running.install(0, page.entries(), page.floor(), 1);
-        effects.forEach(this::perform);
+      }
+      performAll(effects);
+      if (isCurrent) {
         takeDurableRequestId();
       }
     }

@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 record RegisterWords(Names names) {
 
   private String condition(Ballot ifAtMost) {
-    return ifAtMost.equals(Ballot.ZERO) ? "if empty " : "if at most " + names.ballot(ifAtMost) + ", ";
+    return ifAtMost.equals(Ballot.ZERO)
+        ? "if empty "
+        : "if at most " + names.ballot(ifAtMost) + ", ";
   }
 
   String of(RegisterMessage message) {
@@ -23,7 +25,7 @@ record RegisterWords(Names names) {
           "Prepare " + names.ballot(m.ballot()) + " for " + location(m.location());
       case RegisterMessage.Accept m ->
           "Accept "
- + m.ifAtMost().map(this::condition).orElse("")
+              + m.ifAtMost().map(this::condition).orElse("")
               + names.ballot(m.proposal().ballot())
               + " for "
               + location(m.location())

@@ -9,7 +9,9 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The members of the cluster, and the voters of each partition. All nodes agree on it.
@@ -51,7 +53,9 @@ public record ClusterMap(
   public ClusterMap {
     members = members.stream().sorted(Comparator.comparing(MapMember::id)).toList();
     council = List.copyOf(council);
-    replicaSets = List.copyOf(replicaSets);
+    // Thousands of partitions have few different sets. Shared, those stay in the processor's cache.
+    Map<ReplicaSet, ReplicaSet> shared = new LinkedHashMap<>();
+    replicaSets = replicaSets.stream().map(set -> shared.computeIfAbsent(set, _ -> set)).toList();
   }
 
   /// A map of the oldest version, whose council was never forced.

@@ -1,6 +1,5 @@
 package io.trefoil.core.register.proposer;
 
-import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
@@ -12,6 +11,7 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
+import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
@@ -159,8 +159,8 @@ final class PaxosRound {
         turn);
   }
 
-  /// Whether to try a first write. After a failed round the audience is larger, so a state that only
-  /// the other voters have costs one wasted round.
+  /// Whether to try a first write. After a failed round the audience is larger, so a state that
+  /// only the other voters have costs one wasted round.
   ///
   /// Without a live quorum we prepare, for the same reason as in [Term#continuesFrom].
   private boolean mayTryFirstWrite(Register own) {
@@ -171,9 +171,9 @@ final class PaxosRound {
         && context.trips().live().areQuorum(voters());
   }
 
-  /// Whether nothing suggests that the other voters are ahead of a record. They may be if a rival is
-  /// at work, or while this node catches up after its start. A lock may have been released without
-  /// this node, and batches would wait for it in vain.
+  /// Whether nothing suggests that the other voters are ahead of a record. They may be if a rival
+  /// is at work, or while this node catches up after its start. A lock may have been released
+  /// without this node, and batches would wait for it in vain.
   private boolean seemsCurrent(Register own) {
     return context.directory().version() >= Accept.IF_AT_MOST_VERSION
         && own.promised().equals(own.accepted())

@@ -1,7 +1,7 @@
 package io.trefoil.core.register.protocol;
 
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;

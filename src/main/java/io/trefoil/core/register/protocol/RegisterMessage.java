@@ -69,8 +69,7 @@ public sealed interface RegisterMessage {
   ///
   /// @param ifAtMost for a first write, for which only the sender has promised: the ballot that the
   ///   sender has accepted. The voter accepts only if its own promise would have reported no more
-  record Accept(
-      RoundId roundId, KeyLocation location, Proposal proposal, Optional<Ballot> ifAtMost)
+  record Accept(RoundId roundId, KeyLocation location, Proposal proposal, Optional<Ballot> ifAtMost)
       implements Ask {
 
     /// The cluster version from which [#ifAtMost] may be other than [Ballot#ZERO]. An older voter
