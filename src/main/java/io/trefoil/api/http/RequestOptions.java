@@ -133,7 +133,7 @@ public record RequestOptions(
   }
 
   private static Optional<String> single(MultiMap headers, AsciiString name) {
-    List<String> lines = headers.getAll(name);
+    List<String> lines = headers.contains(name) ? headers.getAll(name) : List.of();
     if (lines.size() > 1) {
       throw ProblemException.badRequest(
           "The header " + name + " is given " + lines.size() + " times.");

@@ -6,7 +6,9 @@ import io.trefoil.core.machine.Input;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.ClusterVersion;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
@@ -305,6 +307,15 @@ final class EventLoop {
           reply(host, number, outcome);
       case Effect.Announce<Envelope, Alarm, Write>(Event event) -> announced(host, event);
     }
+  }
+
+  /// With an even seed most registers are at hand, and with an odd one all come from the disk.
+  Optional<Register> peek(Host host, int partition, Key key) {
+    if (settings.seed() % 2 != 0 || disks.nextInt(4) == 0 || host.disk.isUnreadable(partition)) {
+      return Optional.empty();
+    }
+    return Optional.of(host.disk.latest(partition, key))
+        .filter(host.disk.durable(partition, key)::equals);
   }
 
   /// Other events are for observers only.

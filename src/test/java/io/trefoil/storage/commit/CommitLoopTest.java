@@ -135,6 +135,20 @@ class CommitLoopTest {
   }
 
   @Test
+  void aRegisterIsNotAtHandWhileItIsWrittenOrErased() {
+    store.seed(Samples.write(7, "apple", 9));
+    store.seed(Samples.write(8, "pear", 5));
+    commits.persist(1, erasing(7));
+    commits.persist(2, Samples.write(8, "pear", 6));
+    assertEquals(Optional.empty(), commits.peek(7, APPLE));
+    assertEquals(Optional.empty(), commits.peek(8, new Key("pear")));
+    loop.runUntil(() -> journal.lines().contains("persisted 2"));
+
+    assertEquals(Optional.of(Register.EMPTY), commits.peek(7, APPLE));
+    assertEquals(Optional.of(Samples.register(6)), commits.peek(8, new Key("pear")));
+  }
+
+  @Test
   void whatIsWrittenAfterAnErasureIsReadAndNotThatItWasErased() throws Exception {
     store.closeGate();
     commits.persist(1, erasing(7));
@@ -175,7 +189,9 @@ class CommitLoopTest {
     commits.persist(1, Samples.write(0, "pear", 1));
     loop.runReady();
     store.awaitCommit();
+    assertEquals(Optional.of(Samples.register(9)), commits.peek(0, APPLE));
     commits.fetch(2, 0, APPLE);
+    loop.runUntil(() -> !journal.lines().isEmpty());
 
     assertEquals(List.of("fetched 2"), journal.lines());
     assertEquals(List.of(Samples.register(9)), journal.registers());

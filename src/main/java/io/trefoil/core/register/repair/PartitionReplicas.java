@@ -198,7 +198,7 @@ public final class PartitionReplicas {
       finish(merge);
       return;
     }
-    Optional<Entry> found = store.find(stored.key());
+    Optional<Entry> found = store.find(merge.partition, stored.key(), turn);
     if (found.isEmpty()) {
       store.load(merge.partition, stored.key(), later -> merge(stored, merge, later), turn);
       return;

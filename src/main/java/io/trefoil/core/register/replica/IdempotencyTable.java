@@ -150,7 +150,7 @@ public final class IdempotencyTable {
   private void withRow(KeyLocation row, BiConsumer<Entry, RegisterTurn> then, RegisterTurn turn) {
     if (replicaTable.votingEpoch(row) == row.epoch()) {
       store
-          .find(row.key())
+          .find(row.partition(), row.key(), turn)
           .ifPresentOrElse(
               entry -> then.accept(entry, turn),
               () ->

@@ -47,11 +47,11 @@ class RegisterStoreTest {
     store.load(0, KEY, _ -> {}, turn);
     store.erase(0);
     store.fetched(requestId(), OLD, turn);
-    assertEquals(Optional.empty(), store.find(KEY));
+    assertEquals(Optional.empty(), store.cached(KEY));
 
     store.load(0, KEY, _ -> {}, turn);
     store.fetched(requestId(), OLD, turn);
-    assertEquals(OLD, store.find(KEY).orElseThrow().latest);
+    assertEquals(OLD, store.cached(KEY).orElseThrow().latest);
   }
 
   private long requestId() {
