@@ -7,7 +7,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -316,16 +315,14 @@ class PackageRulesTest {
   }
 
   @Test
-  void onlyOneClassOfTheRingHashes() {
+  void onlyOneClassHashes() {
     List<String> hashing =
         MainClasses.ALL.stream()
             .filter(type -> type.getPackageName().startsWith("io.trefoil.core"))
             .filter(PackageRulesTest::usesCommonsCodec)
             .map(JavaClass::getName)
             .toList();
-    assertTrue(
-        hashing.size() <= 1 && hashing.stream().allMatch(n -> n.startsWith("io.trefoil.core.ring")),
-        () -> "commons-codec may be used by one class of core.ring, but is by " + hashing);
+    assertEquals(List.of("io.trefoil.core.model.Key"), hashing);
   }
 
   @ParameterizedTest
