@@ -173,11 +173,13 @@ final class PaxosRound {
 
   /// Whether nothing suggests that the other voters are ahead of a record. They may be if a rival
   /// is at work, or while this node catches up after its start. A lock may have been released
-  /// without this node, and batches would wait for it in vain.
+  /// without this node, and batches would wait for it in vain. A restore [always
+  /// prepares][#maySkipPrepare].
   private boolean seemsCurrent(Register own) {
     return context.directory().version() >= Accept.IF_AT_MOST_VERSION
         && own.promised().equals(own.accepted())
         && own.record().flatMap(Record::lock).isEmpty()
+        && !work.hasRestore()
         && !term.isKnownToBeOver()
         && !context.trips().live().isDeprioritized(context.self());
   }
