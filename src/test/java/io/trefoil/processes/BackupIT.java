@@ -166,7 +166,8 @@ class BackupIT {
             err,
             List.of("backup", full.toString(), "-e", endpoint));
     assertEquals(1, backup.waitFor(), () -> "full disk");
-    String told = Files.readString(err);
+    // A slow backup shows its progress first.
+    String told = Files.readString(err).replaceAll("(?m)^trefoil: Saving .*\\R", "");
     assertTrue(told.startsWith("trefoil: " + full) && told.lines().count() == 1, told);
     assertTrue(Folders.isEmpty(full));
   }
