@@ -2,6 +2,7 @@ package io.trefoil.core;
 
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -15,6 +16,11 @@ public interface OnePartition extends ClusterDirectory {
 
   /// The voters of the partition, as far as is known.
   ReplicaSet voters();
+
+  @Override
+  default int version() {
+    return ClusterVersion.NEWEST;
+  }
 
   @Override
   default int partitionOf(Key key) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 
 /// Something that a machine asks its host to do. The machine does not wait for it: a result arrives
 /// later, as an [Input]. For the disk, the machine chooses a request id, which the result repeats.
+/// Only [Sink#peek] answers at once, so it is no effect.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms

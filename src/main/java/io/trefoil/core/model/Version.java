@@ -13,22 +13,14 @@ public record Version(Ballot ballot) implements Comparable<Version> {
   /// The ETag without its quotes: the fields of the ballot in hexadecimal, separated by dots. A
   /// step of 0 is left out.
   public String tag() {
-    var text = new StringBuilder(64);
-    appendHex(text, ballot.epoch());
-    appendHex(text.append('.'), ballot.at().bits());
-    appendHex(text.append('.'), ballot.node().bits());
-    appendHex(text.append('.'), ballot.draw());
-    if (ballot.step() != 0) {
-      appendHex(text.append('.'), ballot.step());
-    }
-    return text.toString();
-  }
-
-  /// As [Long#toHexString], without a text for each number: nearly every answer has a tag.
-  private static void appendHex(StringBuilder text, long number) {
-    for (int shift = (63 - Long.numberOfLeadingZeros(number | 1)) / 4 * 4; shift >= 0; shift -= 4) {
-      text.append(Character.forDigit((int) (number >>> shift) & 15, 16));
-    }
+    return Long.toHexString(ballot.epoch())
+        + '.'
+        + Long.toHexString(ballot.at().bits())
+        + '.'
+        + Long.toHexString(ballot.node().bits())
+        + '.'
+        + Long.toHexString(ballot.draw())
+        + (ballot.step() == 0 ? "" : '.' + Long.toHexString(ballot.step()));
   }
 
   /// Reads the text that [#tag] returns.

@@ -1,7 +1,7 @@
 package io.trefoil.core.node;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -18,8 +18,7 @@ record NodeRandom(long seed, NodeId id, long run) {
   /// The stream for one purpose.
   RandomGenerator of(String purpose) {
     long mixed = (seed * 31 + id.bits()) * 31 + run;
-    return new SplittableRandom(
-        mixed * 31 + RingPosition.hash(purpose.getBytes(StandardCharsets.UTF_8)));
+    return new SplittableRandom(mixed * 31 + Key.hash(purpose.getBytes(StandardCharsets.UTF_8)));
   }
 
   /// An id of this run for the watch machine: the run's number, followed by random bits.

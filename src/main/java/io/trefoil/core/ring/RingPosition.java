@@ -16,11 +16,6 @@ public final class RingPosition {
 
   /// The position of a virtual node: the hash of its node's id and its index.
   public static long of(NodeId node, int index) {
-    return hash(ByteBuffer.allocate(12).putLong(node.bits()).putInt(index).array());
-  }
-
-  /// The hash of any bytes.
-  public static long hash(byte[] bytes) {
-    return Key.hash(bytes);
+    return Key.hash(ByteBuffer.allocate(12).putLong(node.bits()).putInt(index).array());
   }
 }

@@ -5,10 +5,10 @@ import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.Preview;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.NodeUsage;
-import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ public record PreviewView(
       case Change.Join(String name, String zone, int weight) -> {
         // Ring positions follow from a node's id. This node has none yet, so one is derived from
         // its name.
-        NodeId id = new NodeId(RingPosition.hash(name.getBytes(StandardCharsets.UTF_8)));
+        NodeId id = new NodeId(Key.hash(name.getBytes(StandardCharsets.UTF_8)));
         MapMember joiner = MapMember.active(id, name, zone, weight, NO_ADDRESS);
         yield Optional.of(of(map, Preview.join(map, joiner), nodeUsages, Optional.empty()));
       }

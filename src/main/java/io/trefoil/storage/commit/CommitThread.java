@@ -37,6 +37,10 @@ final class CommitThread {
   private final Thread thread;
   private long lastSync = System.nanoTime();
   private boolean dirty;
+  private boolean isEnding;
+
+  /// The writes for which the last group had no room.
+  private List<PendingWrite> rest = List.of();
 
   /// A thread that is not started yet.
   ///
@@ -101,19 +105,22 @@ final class CommitThread {
   }
 
   private void run() {
-    List<PendingWrite> rest = List.of();
-    boolean ending = false;
-    while (!(ending && rest.isEmpty())) {
-      List<List<PendingWrite>> iterations = new ArrayList<>();
-      ending |= collect(iterations, rest.isEmpty() && !ending);
-      List<PendingWrite> all = new ArrayList<>(rest);
-      iterations.forEach(all::addAll);
-      int end = groupEnd(all);
-      rest = all.subList(end, all.size());
-      if (end > 0 && !commit(all.subList(0, end)) || !syncIfDue(ending && rest.isEmpty())) {
-        return;
-      }
+    boolean goesOn = true;
+    while (goesOn) {
+      goesOn = commitNext();
     }
+  }
+
+  /// Commits the next group, and tells whether the thread goes on.
+  private boolean commitNext() {
+    List<List<PendingWrite>> iterations = new ArrayList<>();
+    isEnding |= collect(iterations, rest.isEmpty() && !isEnding);
+    List<PendingWrite> all = new ArrayList<>(rest);
+    iterations.forEach(all::addAll);
+    int end = groupEnd(all);
+    rest = List.copyOf(all.subList(end, all.size()));
+    boolean isLast = isEnding && rest.isEmpty();
+    return (end == 0 || commit(all.subList(0, end))) && syncIfDue(isLast) && !isLast;
   }
 
   /// Adds all waiting iterations.

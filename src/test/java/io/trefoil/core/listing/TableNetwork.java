@@ -8,6 +8,7 @@ import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -113,6 +114,11 @@ public abstract class TableNetwork<M, A, W, X extends Machine<M, A, W>>
     @Override
     public long epoch() {
       return epoch;
+    }
+
+    @Override
+    public int version() {
+      return ClusterVersion.NEWEST;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.trefoil.core.machine.Rule;
 import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Address;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
@@ -394,6 +395,11 @@ public final class StabilizationNetwork
     @Override
     public Ballot floor(int partition) {
       return floors.getOrDefault(partition, Ballot.ZERO);
+    }
+
+    @Override
+    public int version() {
+      return ClusterVersion.NEWEST;
     }
 
     @Override

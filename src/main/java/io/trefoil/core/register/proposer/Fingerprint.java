@@ -1,12 +1,12 @@
 package io.trefoil.core.register.proposer;
 
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.TransactionStep;
-import io.trefoil.core.ring.RingPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
@@ -18,7 +18,7 @@ public final class Fingerprint {
 
   /// The fingerprint of a change or a transaction.
   public static long of(Request request) {
-    return RingPosition.hash(describe(request).getBytes(StandardCharsets.UTF_8));
+    return Key.hash(describe(request).getBytes(StandardCharsets.UTF_8));
   }
 
   private static String describe(Request request) {
@@ -46,13 +46,13 @@ public final class Fingerprint {
   private static String describe(Operation operation) {
     return switch (operation) {
       case Operation.Put(_, Value value, _) ->
-          "put " + RingPosition.hash(value.bytes()) + " " + value.contentType();
+          "put " + Key.hash(value.bytes()) + " " + value.contentType();
       case Operation.Add add -> "add " + add.amount() + " " + add.min() + " " + add.max();
-      case Operation.Call call -> "call " + RingPosition.hash(call.program());
+      case Operation.Call call -> "call " + Key.hash(call.program());
       case Operation.Check check -> "check " + describe(check.condition());
       case OperationList list ->
           list.operations().stream()
-              .map(each -> RingPosition.hash(each.operation().key().utf8()) + " " + describe(each))
+              .map(each -> Key.hash(each.operation().key().utf8()) + " " + describe(each))
               .collect(Collectors.joining("\n"));
       case Operation.Delete _,
           Operation.Expire _,

@@ -1,7 +1,6 @@
 package io.trefoil.core.register.protocol;
 
 import io.trefoil.core.machine.Now;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
@@ -22,9 +21,7 @@ public interface ClusterDirectory {
   long epoch();
 
   /// The [version][ClusterVersion] of the cluster, which limits what nodes may send.
-  default int version() {
-    return ClusterVersion.NEWEST;
-  }
+  int version();
 
   /// The number of partitions; 0 while the node has no map.
   int partitions();
