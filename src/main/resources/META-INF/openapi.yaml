@@ -632,6 +632,47 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/Overloaded'}
+  /v1/kv:ingest:
+    post:
+      operationId: ingest
+      tags: [Cluster]
+      summary: Store a page of a restore
+      description: |
+        `trefoil restore` fills a closed cluster with these requests. They need the role `operator` and the header
+        `Trefoil-Restore: true`. Within a partition, the keys of all pages must ascend.
+      parameters:
+        - name: restore
+          in: query
+          required: true
+          description: A random number that all pages of one restore have.
+          example: 1
+          schema: {type: integer, format: int64, minimum: 0}
+      requestBody:
+        description: A `SavedPage` of backup.proto, with 2,000 records and 2 MiB at most.
+        content:
+          application/x-protobuf:
+            schema: {type: string, format: binary}
+      responses:
+        '200':
+          description: Whether all replicas hold the page. If not, some may, and its keys must be written with PUT.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [stored]
+                properties:
+                  stored: {type: boolean, description: Whether all replicas hold the page.}
+                  alone: {type: boolean, description: Whether the nodes hold nothing but pages of this restore.}
+                  checksum: {type: integer, description: A checksum of the records that were stored.}
+              example: {stored: true, alone: true, checksum: 0}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Overloaded'}
   /v1/cluster:
     get:
       operationId: getCluster

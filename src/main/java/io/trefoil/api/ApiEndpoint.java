@@ -10,6 +10,7 @@ import io.trefoil.api.kv.AnnouncementResource;
 import io.trefoil.api.kv.BatchResource;
 import io.trefoil.api.kv.KeyValueRoute;
 import io.trefoil.api.kv.TransactionResource;
+import io.trefoil.api.snapshot.IngestResource;
 import io.trefoil.api.snapshot.SnapshotResource;
 import io.trefoil.api.watch.WatchRoute;
 import io.trefoil.runtime.access.Need;
@@ -27,6 +28,7 @@ enum ApiEndpoint {
   BATCH(BatchResource.ROOT, "POST", Need.of(Role.READER)),
   TRANSACTION(TransactionResource.ROOT, "POST", Need.of(Role.READER)),
   ANNOUNCE(AnnouncementResource.ROOT, "POST", Need.of(Role.WRITER)),
+  INGEST(IngestResource.ROOT, "POST", Need.of(Role.OPERATOR)),
   WATCH(WatchRoute.PATH, "GET, HEAD"),
   CLUSTER(ClusterResource.ROOT, "GET, HEAD", Need.of(Role.READER)),
   RING(ClusterResource.ROOT + "/ring", "GET, HEAD", Need.of(Role.READER)),

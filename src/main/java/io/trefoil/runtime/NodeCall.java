@@ -5,9 +5,9 @@ import io.trefoil.core.machine.Command;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.table.WatchedKeys;
+import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Request;
-import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.operation.Source;
 import io.trefoil.core.operation.WatchEvent;
 import io.trefoil.runtime.view.AdminCommand;
@@ -53,8 +53,8 @@ public sealed interface NodeCall {
   /// Describe a key; the answer is a [KeyView].
   record ExplainKey(Key key) implements NodeCall {}
 
-  /// Take, read or free a snapshot; the answer is an `Outcome`.
-  record UseSnapshot(SnapshotRequest request) implements NodeCall {}
+  /// A snapshot, a count or a page of a restore; the answer is an `Outcome`.
+  record Query(ClientRequest request) implements NodeCall {}
 
   /// List keys; the answer is a [KeysView].
   record ListKeys(ListRequest request) implements NodeCall {}

@@ -13,6 +13,7 @@ import io.trefoil.core.model.table.ListedPage;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.model.table.ValueSummary;
 import io.trefoil.core.operation.Consistency;
+import io.trefoil.core.operation.CountRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -29,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Reads a listing part by part, so that a long listing is never in memory as a whole.
 ///
@@ -299,10 +301,7 @@ public final class KeyCursor implements AutoCloseable {
   /// Asks the node for one page, and records the partitions that the page leaves out.
   Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most) {
     if (isClosed) {
-      return Uni.createFrom()
-          .failure(
-              new ProblemException(
-                  Problem.of(ProblemKind.REQUEST_TIMEOUT, "The client broke off.")));
+      return brokenOff();
     }
     Uni<KeysView> page =
         service.node.keys(scope, behind, most, query.timeoutMillis(), query.isPartial());
@@ -322,6 +321,28 @@ public final class KeyCursor implements AutoCloseable {
               }
               unavailable = unavailable.plus(view.unavailable());
             });
+  }
+
+  /// Has the voters count a range of keys in some partitions. If the node cannot be asked, all are
+  /// left uncounted.
+  Uni<Outcome.Counted> summarize(int from, int to, Key behind, String end) {
+    if (isClosed) {
+      return brokenOff();
+    }
+    return service
+        .node
+        .count(new CountRequest(from, to, behind, end, query.timeoutMillis()))
+        .map(
+            outcome ->
+                outcome instanceof Outcome.Counted counted
+                    ? counted
+                    : new Outcome.Counted(0, 0, IntStream.range(from, to).boxed().toList()));
+  }
+
+  private static <T> Uni<T> brokenOff() {
+    return Uni.createFrom()
+        .failure(
+            new ProblemException(Problem.of(ProblemKind.REQUEST_TIMEOUT, "The client broke off.")));
   }
 
   private static long bytesOf(KeysView page) {
@@ -432,7 +453,7 @@ public final class KeyCursor implements AutoCloseable {
           Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _ ->
+          Outcome.OfStore _ ->
           throw new IllegalStateException("A read ended as another operation does: " + outcome);
     };
   }

@@ -9,14 +9,21 @@ import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.runtime.view.KeysView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Counts the keys of a range partition by partition. For each key, this takes a fifth of the time
-/// of a listing in key order, because each node reads its registers in the order in which they are
-/// stored. But it takes a request for each partition, so it pays only for many keys.
+/// Counts the keys of a range partition by partition, so that each node reads its registers in the
+/// order in which they are stored. That is many times faster for each key than a listing in key
+/// order. But every partition has a cost of its own, so it pays only for many keys.
+///
+/// The voters count by themselves. Only the partitions about which they disagree are listed.
 final class PartitionCount {
 
-  private static final int AT_ONCE = 8;
+  /// How many partitions the voters are asked to count in one request.
+  private static final int TOGETHER = 16;
+
+  private static final int REQUESTS_AT_ONCE = 4;
+  private static final int LISTINGS_OF_A_REQUEST = 2;
   private static final int MAX_PAGE = 2_000;
 
   /// With so many keys in each partition, the two ways take equally long.
@@ -53,11 +60,30 @@ final class PartitionCount {
   }
 
   private Uni<KeyCount> countAll(int partitions) {
-    return Multi.createFrom()
-        .range(0, partitions)
+    return sum(
+        Multi.createFrom().range(0, Math.ceilDiv(partitions, TOGETHER)),
+        group -> countTogether(group * TOGETHER, Math.min(partitions, (group + 1) * TOGETHER)),
+        REQUESTS_AT_ONCE);
+  }
+
+  private Uni<KeyCount> countTogether(int from, int to) {
+    return cursor
+        .summarize(from, to, start.orElseThrow(), end)
+        .flatMap(
+            counted ->
+                sum(
+                        Multi.createFrom().iterable(counted.uncounted()),
+                        partition -> count(partition, start, KeyCount.NONE),
+                        LISTINGS_OF_A_REQUEST)
+                    .map(new KeyCount(counted.keys(), counted.bytes())::plus));
+  }
+
+  private static Uni<KeyCount> sum(
+      Multi<Integer> numbers, Function<Integer, Uni<? extends KeyCount>> count, int atOnce) {
+    return numbers
         .onItem()
-        .transformToUni(partition -> count(partition, start, KeyCount.NONE))
-        .merge(AT_ONCE)
+        .transformToUni(count)
+        .merge(atOnce)
         .collect()
         .with(Collectors.reducing(KeyCount.NONE, KeyCount::plus));
   }

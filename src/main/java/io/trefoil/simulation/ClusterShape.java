@@ -24,6 +24,7 @@ record ClusterShape(int founders, int partitions, MapPolicy policy) {
   private static final CopyPolicy REPLICA_POLICY =
       new CopyPolicy(
           CopyPolicy.DEFAULT.bytesPerSecond(),
+          CopyPolicy.DEFAULT.limitsIdleNodes(),
           CopyPolicy.DEFAULT.percent(),
           Duration.ofSeconds(20),
           SESSIONS);

@@ -68,7 +68,7 @@ public record Report(
             Outcome.Inspected _,
             Outcome.Transacted _,
             Outcome.Listed _,
-            Outcome.OfSnapshot _,
+            Outcome.OfStore _,
             Outcome.Done _,
             Outcome.Refused _,
             Outcome.Unchanged _,

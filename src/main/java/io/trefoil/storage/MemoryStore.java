@@ -56,6 +56,7 @@ public final class MemoryStore implements Store {
           registers.put(partition, key, register);
       case RegisterWrite.Collected(var replica, Key key, _) ->
           registers.remove(replica.partition(), key);
+      case RegisterWrite.Page(var all) -> all.forEach(this::keep);
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
       case RegisterWrite.ReplicasChanged(_, var erased) -> erased.forEach(registers::erase);
     }

@@ -63,7 +63,7 @@ class ChartSettingsTest {
     assertEquals(3, read.cluster().seeds().orElseThrow().size());
     assertEquals(Duration.ofSeconds(10), read.shutdownDelay());
     assertEquals(Duration.ofMinutes(2), read.evictionDelay());
-    assertEquals(67_108_864, read.copy().bytesPerSecond());
+    assertEquals(67_108_864, read.copy().bytesPerSecond().orElseThrow());
     assertEquals(TrefoilSettings.Sync.INTERVAL, read.storage().sync());
   }
 

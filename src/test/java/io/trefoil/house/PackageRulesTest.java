@@ -138,7 +138,7 @@ class PackageRulesTest {
   @Test
   void onlyTheServiceAsksTheNodeForKeys() {
     String ways =
-        "io\\.trefoil\\.runtime\\.(NodeFacade\\.(execute|keys|explain|watch|unwatch)"
+        "io\\.trefoil\\.runtime\\.(NodeFacade\\.(execute|keys|count|ingest|explain|watch|unwatch)"
             + "|NodeCall|OperationCall).*";
     noClasses()
         .that()

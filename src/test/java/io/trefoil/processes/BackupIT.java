@@ -2,6 +2,7 @@ package io.trefoil.processes;
 
 import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -79,7 +80,9 @@ class BackupIT {
       assertClosed(cluster, 1);
       Path other = folder.resolve("other");
       ForeignBackup.write(other, "local", List.of("of another backup", "and one more"), 0);
+      cluster.type("await-stable --wait 600");
       assertEquals(0, run("restore", other, all), captured.err());
+      assertFalse(captured.err().contains("one by one"), "an empty cluster takes pages");
       Files.delete(other.resolve("1.records.gz"));
       assertEquals(1, run("restore", other, all, "--open"), captured.err());
       cluster.kill(2);

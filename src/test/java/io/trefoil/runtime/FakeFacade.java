@@ -22,6 +22,7 @@ import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Unavailable;
 import io.trefoil.core.model.table.WatchedKeys;
 import io.trefoil.core.operation.BroadcastResult;
+import io.trefoil.core.operation.IngestRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Operation.Get;
 import io.trefoil.core.operation.Operation.Inspect;
@@ -311,6 +312,11 @@ public class FakeFacade extends NodeFacade {
           case SnapshotRequest.Free _ -> new Outcome.NoSnapshot();
         };
     return Uni.createFrom().item(script.isEmpty() ? usual : script.remove());
+  }
+
+  @Override
+  public synchronized Uni<Outcome> ingest(IngestRequest request) {
+    return Uni.createFrom().item(script.isEmpty() ? new Outcome.PageStored(true) : script.remove());
   }
 
   /// A watcher is told the beginning and nothing else.

@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// `-Dtrefoil.samples=N` sets how many random messages are tried.
 class GeneratedCodeTest {
 
-  private static final int SAMPLES = Integer.getInteger("trefoil.samples", 900);
+  private static final int SAMPLES = Integer.getInteger("trefoil.samples", 1_100);
   private static final int DAMAGES_PER_SAMPLE = 60;
   private static final long CLUSTER = 0x5eedL;
   private static final PacketOpener OPENER = new PacketOpener(() -> ClusterKeys.NONE);

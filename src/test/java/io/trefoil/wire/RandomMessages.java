@@ -13,6 +13,7 @@ import io.trefoil.core.membership.protocol.Responsiveness;
 import io.trefoil.core.membership.protocol.ViewDigest;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
+import io.trefoil.core.model.InitialValue;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.MemberState;
@@ -88,7 +89,7 @@ public final class RandomMessages {
   public Message next() {
     last =
         switch (last) {
-          case Message.OfRegister(RegisterMessage.Heartbeat _) ->
+          case Message.OfRegister(RegisterMessage.Ingested _) ->
               new Message.OfMembership(new MembershipMessage.Nack(values.bits()));
           case Message.OfRegister(var register) -> new Message.OfRegister(after(register));
           case Message.OfMembership(MembershipMessage.Reconcile _) ->
@@ -104,7 +105,7 @@ public final class RandomMessages {
                           new Level(values.key().text(), "/", range()), true, values.coin())));
           case Message.OfStabilization(var stabilization) ->
               new Message.OfStabilization(after(stabilization));
-          case Message.OfListing(HeldKeys _) -> new Message.OfWatch(follow());
+          case Message.OfListing(ListingMessage.Summaries _) -> new Message.OfWatch(follow());
           case Message.OfListing(var listing) -> new Message.OfListing(after(listing));
           case Message.OfWatch(WatchMessage.Follow _) -> new Message.OfWatch(changes());
           case Message.OfWatch(WatchMessage.Changes _) ->
@@ -222,7 +223,8 @@ public final class RandomMessages {
               values.maybe(values::key),
               stored(),
               values.maybe(values::key),
-              values.ballotOrZero());
+              values.ballotOrZero(),
+              values.coin());
       case Page _ -> throw new IllegalStateException("another protocol follows");
     };
   }
@@ -245,7 +247,20 @@ public final class RandomMessages {
     return switch (previous) {
       case ListKeys(_, KeyScope.WithPrefix _, _, _) ->
           listKeys(new KeyScope.OfPartition(values.partition()));
-      case ListKeys _, HeldKeys _ ->
+      case HeldKeys _ ->
+          new ListingMessage.Summarize(
+              values.bits(),
+              values.count(1),
+              List.of(values.partition()),
+              values.key(),
+              values.key().text() + '\0');
+      case ListingMessage.Summarize _, ListingMessage.Summaries _ ->
+          new ListingMessage.Summaries(
+              values.bits(),
+              List.of(
+                  new ListingMessage.Summary(
+                      values.partition(), values.count(0), values.count(0), values.bits())));
+      case ListKeys _ ->
           new HeldKeys(
               values.bits(),
               values.count(0),
@@ -277,7 +292,8 @@ public final class RandomMessages {
                   values.partition(),
                   values.maybe(values::key).map(Key::text).orElse(""),
                   values.maybe(values::key),
-                  1 + values.below(Selection.InSnapshot.MAX_REGISTERS)));
+                  1 + values.below(Selection.InSnapshot.MAX_REGISTERS)),
+              values.coin());
       case SnapshotMessage.FetchRecords _ ->
           new SnapshotMessage.Records(
               number,
@@ -285,7 +301,9 @@ public final class RandomMessages {
                   new StoredRegister(
                       values.key(), Register.accepting(values.ballot(), values.record()))),
               values.maybe(values::key));
-      case SnapshotMessage.Records _ -> new SnapshotMessage.CloseSnapshot(number);
+      case SnapshotMessage.Records _ ->
+          new SnapshotMessage.Digest(number, values.bits(), values.maybe(values::key));
+      case SnapshotMessage.Digest _ -> new SnapshotMessage.CloseSnapshot(number);
       case SnapshotMessage.CloseSnapshot _, SnapshotMessage.Gone _ ->
           new SnapshotMessage.Gone(number);
     };
@@ -389,7 +407,17 @@ public final class RandomMessages {
           new RegisterMessage.Inquire(values.transactionId(), values.coin());
       case RegisterMessage.Inquire _ ->
           new RegisterMessage.Heartbeat(values.transactionId(), values.coin(), values.count(0));
-      case RegisterMessage.Heartbeat _ -> new RegisterMessage.Accepted(roundId());
+      case RegisterMessage.Heartbeat _ ->
+          new RegisterMessage.Ingest(
+              values.bits(),
+              values.bits(),
+              values.count(1),
+              Ballot.initial(values.bits(), values.below(1 << 30)),
+              List.of(new InitialValue(values.key(), Value.of(new byte[3]), values.millis(0))));
+      case RegisterMessage.Ingest _ ->
+          new RegisterMessage.Ingested(
+              values.bits(), values.coin(), (int) values.bits(), values.coin());
+      case RegisterMessage.Ingested _ -> new RegisterMessage.Accepted(roundId());
     };
   }
 

@@ -49,7 +49,7 @@ record ReadAnswers(HttpServerRequest http, Consistency consistency, Optional<Ent
           Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _ ->
+          Outcome.OfStore _ ->
           throw new IllegalStateException("A read ended as only a write can: " + outcome);
     };
   }

@@ -90,7 +90,7 @@ record WriteAnswers(Request request) {
           Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _ ->
+          Outcome.OfStore _ ->
           throw new IllegalStateException("A write ended as only a read can: " + outcome);
     };
   }

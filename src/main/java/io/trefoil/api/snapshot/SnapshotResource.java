@@ -1,5 +1,6 @@
 package io.trefoil.api.snapshot;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.QueryParameters;
@@ -9,6 +10,7 @@ import io.trefoil.api.memory.ListDocument;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.SnapshotId;
+import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.service.AccessLog;
@@ -18,6 +20,9 @@ import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
+import io.trefoil.service.proto.BackupProto.Saved;
+import io.trefoil.service.proto.BackupProto.SavedPage;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
@@ -42,6 +47,7 @@ public class SnapshotResource {
   /// The path before the id of a snapshot.
   public static final String ROOT = "/v1/snapshots";
 
+  private static final String BINARY = "application/x-protobuf";
   private static final String PREFIX = "prefix";
   private static final String FROM = "from";
   private static final String AFTER = "after";
@@ -90,7 +96,18 @@ public class SnapshotResource {
             partition(query, FROM).orElse(0),
             query.key(AFTER),
             partition(query, TO).orElse(Integer.MAX_VALUE));
-    return service.snapshot(Callers.of(http), read, SnapshotResource::page);
+    boolean isBinary =
+        http.request().headers().getAll(HttpHeaders.ACCEPT).stream()
+            .anyMatch(types -> types.startsWith(BINARY));
+    return service.snapshot(
+        Callers.of(http),
+        read,
+        outcome -> {
+          if (!(outcome instanceof Outcome.SnapshotPage page)) {
+            throw failure(outcome, GONE);
+          }
+          return isBinary ? binary(page) : json(page);
+        });
   }
 
   /// Frees a snapshot, if it exists.
@@ -131,14 +148,30 @@ public class SnapshotResource {
     return Response.ok(json.toBuffer(), MediaType.APPLICATION_JSON).build();
   }
 
-  private static Response page(Outcome outcome) {
-    if (!(outcome instanceof Outcome.SnapshotPage(var records, var rest))) {
-      throw failure(outcome, GONE);
-    }
-    var page = new ListDocument("records");
-    records.forEach((key, record) -> page.add(json(key, record)));
-    JsonObject next = rest.map(SnapshotResource::position).orElse(null);
-    return Response.ok(page.end(JsonObject.of("next", next)), MediaType.APPLICATION_JSON).build();
+  private static Response binary(Outcome.SnapshotPage page) {
+    var body = SavedPage.newBuilder();
+    page.records()
+        .forEach(
+            (key, record) -> {
+              Value value = record.value().orElseThrow();
+              body.addRecords(
+                  Saved.newBuilder()
+                      .setKey(key.text())
+                      .setContentType(value.contentType())
+                      .setValue(UnsafeByteOperations.unsafeWrap(value.bytes()))
+                      .setEtag(record.version().tag())
+                      .setExpiresAtMillis(record.expiresAtMillis()));
+            });
+    page.rest().map(SnapshotRequest.Read::from).ifPresent(body::setNextFrom);
+    page.rest().flatMap(SnapshotRequest.Read::after).map(Key::text).ifPresent(body::setNextAfter);
+    return Response.ok(body.build().toByteArray(), BINARY).build();
+  }
+
+  private static Response json(Outcome.SnapshotPage page) {
+    var body = new ListDocument("records");
+    page.records().forEach((key, record) -> body.add(json(key, record)));
+    JsonObject next = page.rest().map(SnapshotResource::position).orElse(null);
+    return Response.ok(body.end(JsonObject.of("next", next)), MediaType.APPLICATION_JSON).build();
   }
 
   private static JsonObject json(Key key, Record record) {

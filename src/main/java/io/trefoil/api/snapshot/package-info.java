@@ -1,2 +1,2 @@
-/// Snapshots of the cluster, from which backups are made: `/v1/snapshots`.
+/// The pages of backups and restores: `/v1/snapshots` and `/v1/kv:ingest`.
 package io.trefoil.api.snapshot;

@@ -43,11 +43,11 @@ final class BackupSource implements RecordSource {
       next = reader.get().next();
     }
     next.ifPresent(saved -> consumed.accept(saved.bytes()));
-    return next.map(saved -> entry(++number, saved));
+    return next.map(saved -> entry(++number, saved, clock));
   }
 
   /// An entry expires by this machine's clock, after the time that is left by the cluster's.
-  private RecordLine entry(long number, SavedRecord saved) {
+  static RecordLine entry(long number, SavedRecord saved, InstantSource clock) {
     Optional<Instant> expires =
         saved.expiresAtMillis() == 0
             ? Optional.empty()

@@ -18,24 +18,29 @@ import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.Transport;
+import io.trefoil.core.model.InitialValue;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
+import io.trefoil.core.model.Value;
+import io.trefoil.core.operation.IngestRequest;
 import io.trefoil.core.operation.SnapshotRequest;
+import io.trefoil.service.proto.BackupProto.SavedPage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Reads the identity and the snapshots of a running cluster. The client retries a failed request
-/// until its retry timeout; then a method throws a [CommandFailedException]. Safe for many threads.
+/// Reads the identity and the snapshots of a running cluster, and sends it the pages of a restore.
+/// The client retries a failed request until its retry timeout; then a method throws a
+/// [CommandFailedException]. Safe for many threads.
 public final class ClusterRecords {
 
   private static final String CLUSTER = "/v1/cluster";
   private static final String SNAPSHOTS = "/v1/snapshots";
+  private static final String BINARY = "application/x-protobuf";
   private static final Duration NODE_TIME = Duration.ofMillis(SnapshotRequest.TIMEOUT_MILLIS);
 
   private final Transport client;
@@ -154,8 +159,8 @@ public final class ClusterRecords {
   /// @param from the first partition
   /// @param to the number after the last partition
   /// @param position the [Page#next] of the page before; empty for the first page
-  Page read(Snapshot snapshot, int from, int to, Optional<String> position)
-      throws SnapshotGoneException {
+  /// @throws SnapshotGoneException if the cluster no longer has it
+  Page read(Snapshot snapshot, int from, int to, Optional<String> position) throws IOException {
     String path =
         "%s/%s?prefix=%s&to=%s&%s"
             .formatted(
@@ -164,22 +169,89 @@ public final class ClusterRecords {
                 KeyPath.parameter(snapshot.prefix()),
                 to,
                 position.orElse("from=" + from));
-    Answer answer = client.send(HttpCall.get(path).taking(NODE_TIME).expecting("records", "next"));
+    Answer answer =
+        client.send(
+            HttpCall.get(path)
+                .with("Accept", BINARY)
+                .taking(NODE_TIME)
+                .expecting("records", "next"));
     if (answer instanceof Answer.Failed(var problem) && problem.name().equals("snapshot-gone")) {
       throw new SnapshotGoneException();
     }
-    JsonNode json = done(answer).json();
-    List<SavedRecord> records = new ArrayList<>();
-    json.path("records").forEach(record -> records.add(saved(record)));
-    return new Page(
-        records,
-        Optional.of(json.path("next")).filter(JsonNode::isObject).map(ClusterRecords::position));
+    Answer.Done page = done(answer);
+    return page.header("Content-Type").equals(BINARY)
+        ? page(SavedPage.parseFrom(page.body()))
+        : page(page.json());
   }
 
-  private static String position(JsonNode next) {
-    return "from="
-        + next.path("from").asInt()
-        + (next.has("after") ? "&after=" + KeyPath.parameter(next.path("after").asText()) : "");
+  private static Page page(SavedPage page) {
+    return new Page(
+        page.getRecordsList().stream().map(SavedRecord::of).toList(),
+        page.hasNextFrom() ? position(page.getNextFrom(), page.getNextAfter()) : Optional.empty());
+  }
+
+  /// The page of a node that has not been upgraded yet.
+  private static Page page(JsonNode page) {
+    JsonNode next = page.path("next");
+    return new Page(
+        page.path("records").valueStream().map(ClusterRecords::saved).toList(),
+        next.isObject()
+            ? position(next.path("from").asInt(), next.path("after").asText(""))
+            : Optional.empty());
+  }
+
+  private static Optional<String> position(int from, String after) {
+    return Optional.of(
+        "from=" + from + (after.isEmpty() ? "" : "&after=" + KeyPath.parameter(after)));
+  }
+
+  /// What has become of a page of a restore.
+  enum PageResult {
+    /// Some voter may lack it, so its records must be written one by one.
+    REFUSED,
+    /// All voters hold exactly its records.
+    STORED,
+    /// The same, and they have stored nothing else but pages of this restore.
+    STORED_ALONE
+  }
+
+  /// Sends a page of a restore to a closed cluster. Any failure counts as a refusal, because the
+  /// writes that follow show its cause.
+  ///
+  /// @param restore the same random number for all pages of a restore
+  PageResult ingest(long restore, List<SavedRecord> records) {
+    var body =
+        SavedPage.newBuilder().addAllRecords(records.stream().map(SavedRecord::message).toList());
+    HttpCall call =
+        HttpCall.of("POST", "/v1/kv:ingest?restore=" + restore, body.build().toByteArray())
+            .with("Content-Type", BINARY)
+            .on(records.stream().limit(1).map(record -> record.key().text()).toList())
+            .taking(Duration.ofMillis(IngestRequest.TIMEOUT_MILLIS))
+            .expecting("stored");
+    List<InitialValue> values =
+        records.stream()
+            .map(
+                each ->
+                    new InitialValue(
+                        each.key(),
+                        new Value(each.value(), each.contentType()),
+                        each.expiresAtMillis()))
+            .toList();
+    if (client.send(call) instanceof Answer.Done answer
+        && answer.json().path("stored").asBoolean()
+        && answer.json().path("checksum").asInt() == InitialValue.checksum(values)) {
+      return answer.json().path("alone").asBoolean() ? PageResult.STORED_ALONE : PageResult.STORED;
+    }
+    return PageResult.REFUSED;
+  }
+
+  /// Whether the replicas may differ now, but will become equal by themselves.
+  boolean isHealing() {
+    JsonNode view = done(client.send(HttpCall.get(CLUSTER).expecting())).json();
+    return !view.path("stable").asBoolean()
+        && view.path("members")
+            .valueStream()
+            .allMatch(each -> each.path("state").asText().equals("alive"));
   }
 
   private static SavedRecord saved(JsonNode json) {

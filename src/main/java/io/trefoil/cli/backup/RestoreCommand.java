@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
 import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.backup.file.Backups;
+import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
+import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.EndpointOptions;
+import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
@@ -22,15 +25,18 @@ import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,6 +79,11 @@ public final class RestoreCommand extends ResultCommand {
           List.of("--exact", "--existing"),
           List.of("--dry-run", "--verify"),
           List.of("--key", "--prefix"));
+
+  /// How many files are checked at a time.
+  private static final int MAX_READERS = 4;
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
@@ -230,19 +241,26 @@ public final class RestoreCommand extends ResultCommand {
 
   /// Reads the whole backup, and counts the selected records. A key or a prefix that is not in it
   /// is probably a typing error, unless the user wants it deleted.
-  private void check(Backup backup, KeySelection selection) {
+  private void check(Backup backup, KeySelection selection) throws InterruptedException {
     Manifest manifest = backup.manifest();
-    Set<String> absent = new TreeSet<>(keys);
+    Set<String> absent = new ConcurrentSkipListSet<>(keys);
+    var count = new LongAdder();
     try (Progress progress = Progress.of(console, "Checking", manifest.records()).logged()) {
-      backup.forEach(
+      Consumer<SavedRecord> action =
           record -> {
             progress.step(1);
             if (selection.contains(record.key().text())) {
-              selected++;
+              count.increment();
               checksum.add(record);
             }
             absent.remove(record.key().text());
-          });
+          };
+      var readers = new Workers(Math.min(options.clients(), MAX_READERS));
+      for (FileSummary file : manifest.files()) {
+        readers.submit(() -> backup.forEach(file, action));
+      }
+      readers.finish();
+      selected = count.sum();
     } catch (IOException e) {
       throw new CommandFailedException(
           ExitCode.REFUSED, FileErrors.message(e) + ". Nothing was written.");
@@ -297,8 +315,21 @@ public final class RestoreCommand extends ResultCommand {
         return;
       }
       selection.prefixes().forEach(prefix -> cluster.announce("restore", prefix));
-      write(run);
-      if ((verify || open) && !verify(run, isClosed)) {
+      Optional<PageRestore> pages =
+          isClosed && state.version() >= ClusterVersion.BULK
+              ? pagesIfEmpty(cluster, state)
+              : Optional.empty();
+      long epoch = pages.isPresent() ? cluster.state().epoch() : 0;
+      write(run, pages);
+      // Voters have confirmed each page with a checksum, so only other writes need to be read back.
+      boolean isConfirmedByPages =
+          !verify
+              && pages.filter(PageRestore::isAlone).isPresent()
+              && cluster.state().epoch() == epoch;
+      if ((verify || open)
+          && !(isConfirmedByPages
+              ? reportComparison(pages.get().stored(), new LoadReport())
+              : verify(run, isClosed))) {
         setExitCode(ExitCode.REFUSED.code());
       } else if (open) {
         open(cluster, backup.manifest().origin(), state.origin(), descent);
@@ -308,6 +339,30 @@ public final class RestoreCommand extends ResultCommand {
         console.message(
             nodes.addedTo("the cluster is still closed; 'trefoil open' opens it as it is"));
       }
+    }
+  }
+
+  /// Pages need a closed cluster that is empty and at rest. If it is not, this first waits until
+  /// its replicas are equal: an earlier restore may have left keys at a single voter, where the
+  /// search for surplus keys would miss them.
+  private Optional<PageRestore> pagesIfEmpty(
+      ClusterRecords cluster, ClusterRecords.ClusterState state) throws InterruptedException {
+    var pages = new PageRestore(cluster, state);
+    long end = System.nanoTime() + options.retryTimeout().toNanos();
+    for (boolean isFirst = true; ; isFirst = false) {
+      boolean mayWait = cluster.isHealing() && System.nanoTime() - end < 0;
+      if (pages.isAlone()) {
+        return Optional.of(pages);
+      }
+      if (!mayWait) {
+        console.message(
+            "the cluster has been written to or restarted, or lacks a node, so keys are written one by one");
+        return Optional.empty();
+      }
+      if (isFirst) {
+        console.message("waiting until the cluster is stable");
+      }
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -355,10 +410,14 @@ public final class RestoreCommand extends ResultCommand {
                 .put("delete", deleted));
   }
 
-  private void write(RestoreRun run) throws IOException, InterruptedException {
+  private void write(RestoreRun run, Optional<PageRestore> pages)
+      throws IOException, InterruptedException {
     long deleted = exact ? run.delete(run.surplus(selected)) : 0;
-    LoadReport done = run.write(conflictPolicy, this::nameIfSkipped);
-    long written = done.count(RecordOutcome.DONE);
+    LoadReport done =
+        pages.isPresent()
+            ? run.write(pages.get(), this::nameIfSkipped)
+            : run.write(conflictPolicy, this::nameIfSkipped);
+    long written = done.count(RecordOutcome.DONE) + pages.map(PageRestore::stored).orElse(0L);
     long kept = done.count(RecordOutcome.KEPT);
     long expired = done.count(RecordOutcome.SKIPPED);
     report.add(
@@ -405,7 +464,14 @@ public final class RestoreCommand extends ResultCommand {
                 entry -> skipped == 0 || entry.expires().isPresent(),
                 conflictPolicy,
                 naming("missing", "different"));
-    long equal = skipped + found.count(RecordOutcome.DONE);
+    return reportComparison(skipped, found);
+  }
+
+  /// Reports what a comparison has found, and returns whether all records are equal.
+  ///
+  /// @param byChecksum how many records were found equal without being read
+  private boolean reportComparison(long byChecksum, LoadReport found) {
+    long equal = byChecksum + found.count(RecordOutcome.DONE);
     long different = found.count(RecordOutcome.DIFFERENT);
     long missing = found.count(RecordOutcome.MISSING);
     long expired = found.count(RecordOutcome.SKIPPED);

@@ -89,6 +89,19 @@ final class RestoreRun {
     return read("Restoring", settings, step, listener.andThen(RestoreRun::stopAtConflict));
   }
 
+  /// Writes the records in pages, and overwrites those that no page can carry.
+  ///
+  /// @return as [#write], for the records that were in no page
+  LoadReport write(PageRestore pages, Consumer<RecordResult> listener)
+      throws IOException, InterruptedException {
+    try (Progress progress =
+        Progress.ofBytes(console, "Restoring", backup.manifest().bytes()).logged()) {
+      var others = pipeline(settings, steps.overwriting(Optional.empty()), progress, listener);
+      pages.write(backup, selection, settings.throttle().maxRequests(), others, progress);
+      return others.report();
+    }
+  }
+
   /// Reads keys from the cluster, and compares value and media type. If values are overwritten, it
   /// also compares whether they expire.
   ///
@@ -159,10 +172,18 @@ final class RestoreRun {
       Progress progress,
       Consumer<RecordResult> listener)
       throws IOException, InterruptedException {
-    Consumer<RecordResult> stopping = RestoreRun::stopAtFailure;
-    var pipeline = new RecordPipeline(pass, step, progress, stopping.andThen(listener));
+    RecordPipeline pipeline = pipeline(pass, step, progress, listener);
     pipeline.process(records);
     return pipeline.report();
+  }
+
+  private static RecordPipeline pipeline(
+      RecordPipeline.Settings pass,
+      RecordStep step,
+      Progress progress,
+      Consumer<RecordResult> listener) {
+    Consumer<RecordResult> stopping = RestoreRun::stopAtFailure;
+    return new RecordPipeline(pass, step, progress, stopping.andThen(listener));
   }
 
   /// Creates the records, and then reads the keys that already had a value. Another client may have

@@ -219,6 +219,18 @@ public enum Rule {
   /// If the voters hold different records for a key, a listing reads that key. Otherwise it could
   /// show a change that was never chosen.
   READ_WHERE_VOTERS_DIFFER,
+  /// A summary of a partition covers its tombstones. Otherwise a deletion that is not chosen could
+  /// hide a value that the other voter has missed.
+  SUMMARIZE_DELETIONS,
+  /// A voter takes a page of a restore only if it has never held any of its keys. Otherwise a late
+  /// page could replace a newer value, or bring a deleted one back.
+  INGEST_ABOVE_MARKS,
+  /// A page of a restore is done only when all voters hold it. Otherwise another page with the same
+  /// key could replace it.
+  INGEST_AT_ALL_VOTERS,
+  /// A page of a restore is stored only while all voters have the coordinator's map. Otherwise a
+  /// node that has missed the opening could still add keys.
+  INGEST_UNDER_ONE_MAP,
   /// A node holds back its votes from when it freezes its part of a snapshot until all parts are
   /// frozen. Otherwise a snapshot could have a write, and lack one that was acknowledged before it.
   PAUSE_VOTES,

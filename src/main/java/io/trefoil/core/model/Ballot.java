@@ -71,6 +71,15 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
     return new Ballot(epoch, HybridTimestamp.ZERO, NodeId.NONE, 0);
   }
 
+  /// The ballot of a page of a restore. It is lower than all that proposers draw, so it needs no
+  /// prepare. Its [#time] is `wallMillis` all the same, so that fencing tokens rise.
+  ///
+  /// @param draw a random number, which tells it from the ballots of other pages
+  public static Ballot initial(long draw, long wallMillis) {
+    long step = HybridTimestamp.ofMillis(wallMillis).bits();
+    return new Ballot(1, HybridTimestamp.ZERO, NodeId.NONE, draw, step);
+  }
+
   /// Whether this ballot is higher than the other.
   public boolean above(Ballot other) {
     return compareTo(other) > 0;
@@ -79,6 +88,23 @@ public record Ballot(long epoch, HybridTimestamp at, NodeId node, long draw, lon
   /// The higher of the two.
   public Ballot max(Ballot other) {
     return above(other) ? this : other;
+  }
+
+  /// A hash of this ballot and of the key at a position of the ring. Nodes compare sums of such
+  /// hashes, so it must never change.
+  public long hashAt(long position) {
+    long hash = mix(position ^ epoch);
+    hash = mix(hash ^ at.bits());
+    hash = mix(hash ^ node.bits());
+    return mix(mix(hash ^ draw) ^ step);
+  }
+
+  /// Scrambles the bits of a number with the finalizer of SplitMix64 (Steele, Lea and Flood, 2014).
+  public static long mix(long bits) {
+    long mixed = bits + GOLDEN;
+    mixed = (mixed ^ mixed >>> 30) * 0xbf58476d1ce4e5b9L;
+    mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
+    return mixed ^ mixed >>> 31;
   }
 
   @Override

@@ -8,7 +8,7 @@ package io.trefoil.core.model;
 /// | --- | --- |
 /// | 12 | everything that release 84df5d27 has |
 /// | 13 | the version itself, and closed clusters, both in the cluster map |
-/// | 14 | every node votes only with a lease; the members' machines and the cluster's descent, in the map; the refusal of a restore's late writes; an overwrite without a prepare at other voters |
+/// | 14 | every node votes only with a lease; the members' machines and the cluster's descent, in the map; the refusal of a restore's late writes; an overwrite without a prepare at other voters; a restore by pages, summaries for counts, and digests of snapshots |
 ///
 /// CONTRIBUTING.md says how to add a version, and when to remove one.
 public final class ClusterVersion {
@@ -18,6 +18,9 @@ public final class ClusterVersion {
 
   /// The newest version that this build understands.
   public static final int NEWEST = 14;
+
+  /// The version from which a restore, a backup and a count work on many keys at a time.
+  public static final int BULK = 14;
 
   private ClusterVersion() {}
 

@@ -35,6 +35,11 @@ public record StoredRegister(Key key, Register register, int omittedBytes) {
         register.valueBytes());
   }
 
+  /// A hash of the key and the accepted ballot. Voters with equal hashes hold the same record.
+  public long recordHash() {
+    return register.accepted().hashAt(key.hash());
+  }
+
   /// Approximate size on disk or on the wire in bytes.
   public int bytes() {
     return key.bytes() + bytesOf(register);

@@ -17,7 +17,8 @@ public sealed interface Message {
   /// could learn that a write is chosen.
   default boolean showsVotes() {
     return switch (this) {
-      case OfRegister(var inner) -> inner instanceof RegisterMessage.Answer;
+      case OfRegister(var inner) ->
+          inner instanceof RegisterMessage.Answer || inner instanceof RegisterMessage.Ingested;
       case OfStabilization _, OfListing _, OfWatch _ -> true;
       case OfMembership _, OfMap _, OfSnapshot _, OfBroadcast _, OfReport _ -> false;
     };

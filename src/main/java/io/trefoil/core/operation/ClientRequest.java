@@ -1,5 +1,6 @@
 package io.trefoil.core.operation;
 
-/// What a client asks of a node: an operation on one key, or a page of keys. The node answers each
+/// What a client asks of a node: an operation on one key, or work on many. The node answers each
 /// with exactly one [Outcome].
-public sealed interface ClientRequest permits Request, ListRequest, SnapshotRequest {}
+public sealed interface ClientRequest
+    permits Request, ListRequest, CountRequest, SnapshotRequest, IngestRequest {}

@@ -46,14 +46,7 @@ public sealed interface Outcome {
       case Done(_, _, var reply) -> reply.map(value -> value.bytes().length).orElse(0);
       case Unchanged(var reply) -> reply.bytes().length;
       case Transacted(var outcomes, _) -> outcomes.stream().mapToInt(Outcome::foundBytes).sum();
-      case Found _,
-          Inspected _,
-          Listed _,
-          OfSnapshot _,
-          Refused _,
-          Invalid _,
-          NotDone _,
-          Unknown _ ->
+      case Found _, Inspected _, Listed _, OfStore _, Refused _, Invalid _, NotDone _, Unknown _ ->
           0;
     };
   }
@@ -96,23 +89,38 @@ public sealed interface Outcome {
   record Listed(List<ListedKey> keys, Optional<Key> next, Unavailable unavailable)
       implements Outcome {}
 
-  /// The result of a [SnapshotRequest].
-  sealed interface OfSnapshot extends Outcome {}
+  /// The result of a [SnapshotRequest], a [CountRequest] or an [IngestRequest].
+  sealed interface OfStore extends Outcome {}
 
   /// A new snapshot.
   ///
   /// @param wallMillis its time, in milliseconds since 1970
-  record SnapshotTaken(SnapshotId id, long wallMillis) implements OfSnapshot {}
+  record SnapshotTaken(SnapshotId id, long wallMillis) implements OfStore {}
 
   /// One page of a snapshot. It may be empty, and still not be the last one.
   ///
   /// @param records each has a value and no lock
   /// @param rest the request for the next page; empty for the last page
   record SnapshotPage(SequencedMap<Key, Record> records, Optional<SnapshotRequest.Read> rest)
-      implements OfSnapshot {}
+      implements OfStore {}
 
   /// There is no such snapshot: it could not be taken, has been freed, or has lost a part.
-  record NoSnapshot() implements OfSnapshot {}
+  record NoSnapshot() implements OfStore {}
+
+  /// The keys with a value in some partitions.
+  ///
+  /// @param bytes of those keys and their values
+  /// @param uncounted the partitions that are left out, because only a listing can count them
+  record Counted(long keys, long bytes, List<Integer> uncounted) implements OfStore {}
+
+  /// All voters hold a page of a restore. Any other outcome of an [IngestRequest] means that some
+  /// of them may hold it.
+  ///
+  /// @param isAlone whether the nodes had stored nothing before but pages of this restore
+  record PageStored(boolean isAlone) implements OfStore {}
+
+  /// A page of a restore is not on all voters, so its values must be written one by one.
+  record PageRefused() implements OfStore {}
 
   /// A change that wrote a new record.
   ///

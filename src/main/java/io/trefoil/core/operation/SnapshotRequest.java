@@ -5,7 +5,7 @@ import io.trefoil.core.model.SnapshotId;
 import java.util.Optional;
 
 /// A request about a snapshot of the cluster, which any node serves. It ends within
-/// [#TIMEOUT_MILLIS], as an [Outcome.OfSnapshot] or as [Outcome.NotDone].
+/// [#TIMEOUT_MILLIS], as an [Outcome.OfStore] or as [Outcome.NotDone].
 public sealed interface SnapshotRequest extends ClientRequest {
 
   /// The time for an answer of any kind.

@@ -19,8 +19,8 @@ import java.util.Map;
 /// the same time divide the share by their weights. Only successful work is reported, so that
 /// waiting for a dead peer causes no pause.
 ///
-/// Copying has a second limit in bytes per second ([#mayCopy], [#copied]), which also applies
-/// without clients. All times are on the monotonic clock.
+/// Copying has a second limit in bytes per second ([#mayCopy], [#copied]). All times are on the
+/// monotonic clock.
 public final class Pacer {
 
   /// Clients count as present for so long after a request.
@@ -57,7 +57,7 @@ public final class Pacer {
   }
 
   /// @param percent the share of the time for all background work while there are clients, 1 to 100
-  /// @param bytesPerSecond the limit on copying, with or without clients
+  /// @param bytesPerSecond the limit on copying
   public Pacer(int percent, long bytesPerSecond) {
     this.percent = percent;
     this.bytesPerSecond = bytesPerSecond;

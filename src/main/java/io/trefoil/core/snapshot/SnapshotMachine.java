@@ -63,7 +63,7 @@ public final class SnapshotMachine
     LongSupplier numbers = () -> ++lastNumber;
     this.owner = new SnapshotOwner(self, numbers, directory, rules);
     this.holder = new PartHolder(numbers, directory, replicas, clock, rules);
-    this.reader = new SnapshotReader(numbers, directory, rules);
+    this.reader = new SnapshotReader(self, numbers, directory, rules);
   }
 
   /// Whether the node must hold back its votes now. This changes only during an input.
@@ -131,7 +131,7 @@ public final class SnapshotMachine
       case Locate locate -> owner.locate(from, locate, turn);
       case CloseSnapshot(long number) -> owner.close(number, turn);
       case Located located -> reader.located(located, turn);
-      case Records records -> reader.fetched(from.id(), records, turn);
+      case Records _, SnapshotMessage.Digest _ -> reader.fetched(from.id(), message, turn);
       case Gone(long number) -> {
         owner.gone(from.id(), number, turn);
         reader.gone(number, turn);

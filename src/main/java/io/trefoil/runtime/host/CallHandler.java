@@ -177,7 +177,7 @@ final class CallHandler {
       case NodeCall.DescribeTraffic() -> reports.traffic(answer);
       case NodeCall.NoteBulkOperation(var operation) -> reports.bulkOperation(operation);
       case NodeCall.ExplainKey(Key key) -> explain(key, answer);
-      case NodeCall.UseSnapshot(var request) -> host.query(request, answer::accept);
+      case NodeCall.Query(var request) -> host.query(request, answer::accept);
       case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
       case NodeCall.ExecuteAll(List<Request> requests, var source, Context parent) ->
           host.executeAll(requests, source, parent, answer::accept);

@@ -101,7 +101,7 @@ public final class OperationLog implements NodeListener {
           Outcome.Unchanged _,
           Outcome.Inspected _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _ ->
+          Outcome.OfStore _ ->
           "success";
       case Outcome.Refused _, Outcome.Invalid _, Outcome.NotDone _ -> "fail";
       case Outcome.Unknown _ -> "unknown";
@@ -117,7 +117,7 @@ public final class OperationLog implements NodeListener {
       case Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _,
+          Outcome.OfStore _,
           Outcome.Unchanged _,
           Outcome.Invalid _,
           Outcome.NotDone _,

@@ -86,7 +86,7 @@ public final class OperationTracing implements NodeListener {
           Outcome.Inspected _,
           Outcome.Transacted _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _,
+          Outcome.OfStore _,
           Outcome.Done _,
           Outcome.Refused _,
           Outcome.Unchanged _,

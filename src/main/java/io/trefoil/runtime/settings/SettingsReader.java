@@ -331,7 +331,12 @@ public final class SettingsReader {
 
   private CopyPolicy copyPolicy() {
     TrefoilSettings.Copy copy = settings.copy();
-    return new CopyPolicy(copy.bytesPerSecond(), copy.sharePercent(), copy.scrubEvery());
+    return new CopyPolicy(
+        copy.bytesPerSecond().orElse(CopyPolicy.DEFAULT.bytesPerSecond()),
+        copy.bytesPerSecond().isPresent(),
+        copy.sharePercent(),
+        copy.scrubEvery(),
+        CopyPolicy.DEFAULT.sessions());
   }
 
   private SyncPolicy sync() {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /// All settings of a node, under `trefoil.`. Each key can be given in `application.properties`, as
 /// `-Dtrefoil.node.name=a` or as `TREFOIL_NODE_NAME=a`. [SettingsReader] checks the values.
@@ -327,10 +328,10 @@ public interface TrefoilSettings {
   interface Copy {
 
     /// Highest rate at which the node copies data from others. A higher rate finishes sooner, but
-    /// clients wait longer meanwhile.
+    /// clients wait longer meanwhile. If not set: 64 MiB/s while either node has clients, and
+    /// otherwise no limit.
     @Bounds(min = "1024")
-    @WithDefault("67108864")
-    long bytesPerSecond();
+    OptionalLong bytesPerSecond();
 
     /// Share of the time for background work while the node serves clients: copying, comparing,
     /// repairing and removing. A higher share heals sooner, but clients get less meanwhile. The

@@ -68,7 +68,7 @@ public record KeysView(
             Outcome.Inspected _,
             Outcome.Transacted _,
             Outcome.Listed _,
-            Outcome.OfSnapshot _ ->
+            Outcome.OfStore _ ->
             throw new IllegalStateException("A read ended as another operation does.");
       }
     }

@@ -145,6 +145,7 @@ final class DiskImage {
         registers.remove(replica.partition(), key);
         replicas.put(replica.partition(), replica);
       }
+      case RegisterWrite.Page(var all) -> all.forEach(this::write);
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
       case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
         erased.forEach(registers::erase);

@@ -96,7 +96,7 @@ final class ScriptDriver {
           Outcome.NotDone _,
           Outcome.Unknown _ ->
           failed(coordinator, transaction);
-      case Outcome.Inspected _, Outcome.Transacted _, Outcome.Listed _, Outcome.OfSnapshot _ ->
+      case Outcome.Inspected _, Outcome.Transacted _, Outcome.Listed _, Outcome.OfStore _ ->
           world.violated(RULE, transaction + " ended as " + outcome);
     }
   }

@@ -60,7 +60,7 @@ public record ClientCall(
           cause != Cause.IDEMPOTENCY_KEY_REUSED && cause != Cause.RESERVED_KEY;
       case Outcome.Inspected _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _,
+          Outcome.OfStore _,
           Outcome.NotDone _,
           Outcome.Unknown _ ->
           false;
@@ -176,7 +176,7 @@ public record ClientCall(
       case Outcome.Done done -> Optional.of(done.version());
       case Outcome.Inspected _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _,
+          Outcome.OfStore _,
           Outcome.Unchanged _,
           Outcome.Transacted _,
           Outcome.Invalid _,
@@ -247,7 +247,7 @@ public record ClientCall(
           first.equals(other);
       case Outcome.Inspected _,
           Outcome.Listed _,
-          Outcome.OfSnapshot _,
+          Outcome.OfStore _,
           Outcome.NotDone _,
           Outcome.Unknown _ ->
           false;

@@ -53,7 +53,7 @@ final class Wording {
   static String of(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> "found " + of(record);
-      case Outcome.OfSnapshot snapshot -> snapshot.toString();
+      case Outcome.OfStore snapshot -> snapshot.toString();
       case Outcome.Listed(var keys, _, _) -> "listed " + keys.size() + " keys";
       case Outcome.Inspected(var replicaStates) -> "inspected " + replicaStates;
       case Outcome.Done(var version, _, var reply) ->

@@ -30,13 +30,10 @@ final class OneRecordPerBallot implements Observer {
 
   @Override
   public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
-    if (effect
-        instanceof
-        Effect.Persist<Envelope, Alarm, Write>(
-            long _,
-            Write.OfRegister(
-                RegisterWrite.Changed(int _, Key key, var _, Register register, var _)))) {
-      check(host, key, register.promising(register.accepted()));
+    if (effect instanceof Effect.Persist(_, Write.OfRegister(RegisterWrite write))) {
+      for (RegisterWrite.Changed each : write.registers()) {
+        check(host, each.key(), each.register().promising(each.register().accepted()));
+      }
     }
   }
 

@@ -24,13 +24,10 @@ final class PromisesAreKept implements Observer {
 
   @Override
   public void emitted(Host host, Effect<Envelope, Alarm, Write> effect, long nanos) {
-    if (effect
-        instanceof
-        Effect.Persist<Envelope, Alarm, Write>(
-            long _,
-            Write.OfRegister(
-                RegisterWrite.Changed(int partition, Key key, var _, Register next, var _)))) {
-      check(host, key, host.disk().latest(partition, key), next);
+    if (effect instanceof Effect.Persist(_, Write.OfRegister(RegisterWrite write))) {
+      for (RegisterWrite.Changed each : write.registers()) {
+        check(host, each.key(), host.disk().latest(each.partition(), each.key()), each.register());
+      }
     }
   }
 

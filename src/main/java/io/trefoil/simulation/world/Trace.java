@@ -107,7 +107,7 @@ public final class Trace implements Observer {
       case Outcome.Refused _, Outcome.Unchanged _, Outcome.Invalid _ -> 4;
       case Outcome.NotDone _ -> 5;
       case Outcome.Unknown _ -> 6;
-      case Outcome.Listed _, Outcome.OfSnapshot _ -> 7;
+      case Outcome.Listed _, Outcome.OfStore _ -> 7;
       case Outcome.Transacted _ -> 8;
     };
   }

@@ -89,6 +89,19 @@ public final class VirtualWire {
     fields.put("Report.machine", new NewerField(14, true));
     fields.put("NodeReport.tokens", new NewerField(14, true));
     fields.put("Accept.if_at_most", new NewerField(14, false));
+    fields.put("CopyPage.is_idle", new NewerField(14, true));
+    String bulk =
+        """
+        RegisterMessage.ingest RegisterMessage.ingested
+        Ingest.number Ingest.restore Ingest.epoch Ingest.ballot Ingest.values
+        InitialValue.key InitialValue.value InitialValue.expires_at_millis
+        Ingested.number Ingested.is_stored Ingested.checksum Ingested.is_alone
+        ListingMessage.summarize ListingMessage.summaries Summaries.summaries
+        Summarize.epoch Summarize.partitions Summarize.after Summarize.end
+        Summary.partition Summary.keys Summary.bytes Summary.hash
+        SnapshotMessage.digest FetchPart.for_digest PartDigest.hash PartDigest.end
+        SavedPage.records SavedPage.next_from SavedPage.next_after""";
+    List.of(bulk.split("\\s", -1)).forEach(name -> fields.put(name, new NewerField(14, false)));
     return Collections.unmodifiableMap(fields);
   }
 

@@ -148,15 +148,22 @@ final class CommitThread {
     long bytes = 0;
     int end = 0;
     while (end < all.size() && bytes < GROUP_BYTES) {
-      bytes += WRITE_BYTES + valueBytes(all.get(end++).write());
+      bytes += bytesOf(all.get(end++).write());
     }
     return end;
   }
 
-  private static int valueBytes(Write write) {
-    return write instanceof Write.OfRegister(RegisterWrite.Changed(_, _, _, var register, _))
-        ? register.payloadBytes()
-        : 0;
+  private static long bytesOf(Write write) {
+    return switch (write) {
+      case Write.OfRegister(RegisterWrite.Changed changed) -> bytesOf(changed);
+      case Write.OfRegister(RegisterWrite.Page(var all)) ->
+          all.stream().mapToLong(CommitThread::bytesOf).sum();
+      default -> WRITE_BYTES;
+    };
+  }
+
+  private static long bytesOf(RegisterWrite.Changed write) {
+    return WRITE_BYTES + write.register().payloadBytes();
   }
 
   private boolean syncIfDue(boolean last) {

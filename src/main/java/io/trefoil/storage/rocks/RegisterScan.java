@@ -4,6 +4,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -22,6 +23,9 @@ import org.rocksdb.Snapshot;
 /// It verifies all checksums. It does not fill the cache, because that would push out what clients
 /// read.
 final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
+
+  /// One call of the operating system fetches several blocks.
+  private static final int READAHEAD_BYTES = 32 << 10;
 
   private final Function<byte[], Register> decode;
   private final Predicate<Key> wanted;
@@ -42,7 +46,7 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
         new Slice(
             selection
                 .before()
-                .map(key -> RegisterKey.of(partition, key))
+                .map(text -> RegisterKey.of(partition, text.getBytes(StandardCharsets.UTF_8)))
                 .orElse(RegisterKey.first(partition + 1)));
     this.options = within(end);
     this.rows = db.newIterator(options);
@@ -88,6 +92,7 @@ final class RegisterScan implements Iterator<StoredRegister>, AutoCloseable {
   static ReadOptions within(Slice end) {
     return new ReadOptions()
         .setFillCache(false)
+        .setReadaheadSize(READAHEAD_BYTES)
         .setIterateUpperBound(end)
         .setPrefixSameAsStart(true);
   }

@@ -2,6 +2,7 @@ package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.CLOSE_FIELD_NUMBER;
+import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.DIGEST_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.DROP_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.FETCH_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.GONE_FIELD_NUMBER;
@@ -22,6 +23,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.CloseSnapshot;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Digest;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Drop;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.FetchRecords;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Gone;
@@ -35,6 +37,7 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotPart;
 import io.trefoil.wire.proto.SnapshotProto.FetchPart;
 import io.trefoil.wire.proto.SnapshotProto.LocateParts;
+import io.trefoil.wire.proto.SnapshotProto.PartDigest;
 import io.trefoil.wire.proto.SnapshotProto.PartEntry;
 import io.trefoil.wire.proto.SnapshotProto.PartNumber;
 import io.trefoil.wire.proto.SnapshotProto.PartPage;
@@ -64,7 +67,14 @@ public final class SnapshotCodec {
         out.uint32(LocateParts.PARTITION_FIELD_NUMBER, partition);
       }
       case Located located -> write(out, located);
-      case FetchRecords(_, var selection) -> write(out, selection);
+      case FetchRecords(_, var selection, boolean isForDigest) -> {
+        write(out, selection);
+        out.bool(FetchPart.FOR_DIGEST_FIELD_NUMBER, isForDigest);
+      }
+      case Digest(_, long hash, Optional<Key> end) -> {
+        out.fixed64(PartDigest.HASH_FIELD_NUMBER, hash);
+        end.ifPresent(key -> out.key(PartDigest.END_FIELD_NUMBER, key));
+      }
       case Records records -> write(out, records);
       case Kept _, CloseSnapshot _, Gone _ -> {
         // These have only their number.
@@ -84,6 +94,7 @@ public final class SnapshotCodec {
       case Located _ -> LOCATED_FIELD_NUMBER;
       case FetchRecords _ -> FETCH_FIELD_NUMBER;
       case Records _ -> RECORDS_FIELD_NUMBER;
+      case Digest _ -> DIGEST_FIELD_NUMBER;
       case CloseSnapshot _ -> CLOSE_FIELD_NUMBER;
       case Gone _ -> GONE_FIELD_NUMBER;
     };
@@ -94,7 +105,7 @@ public final class SnapshotCodec {
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static SnapshotMessage decode(ProtoReader in) throws UndecodableException {
     long number = in.varint(NUMBER_FIELD_NUMBER);
-    int field = in.oneof(PAUSE_FIELD_NUMBER, GONE_FIELD_NUMBER);
+    int field = in.oneof(PAUSE_FIELD_NUMBER, DIGEST_FIELD_NUMBER);
     ProtoReader body = in.message(field);
     return switch (field) {
       case PAUSE_FIELD_NUMBER ->
@@ -109,7 +120,13 @@ public final class SnapshotCodec {
               body.varint(LocateParts.SNAPSHOT_FIELD_NUMBER),
               ModelCodec.partition(body.uint32(LocateParts.PARTITION_FIELD_NUMBER)));
       case LOCATED_FIELD_NUMBER -> located(body, number);
-      case FETCH_FIELD_NUMBER -> new FetchRecords(number, selection(body));
+      case FETCH_FIELD_NUMBER ->
+          new FetchRecords(number, selection(body), body.bool(FetchPart.FOR_DIGEST_FIELD_NUMBER));
+      case DIGEST_FIELD_NUMBER ->
+          new Digest(
+              number,
+              body.fixed64(PartDigest.HASH_FIELD_NUMBER),
+              ModelCodec.optionalKey(body, PartDigest.END_FIELD_NUMBER));
       case RECORDS_FIELD_NUMBER ->
           new Records(
               number,

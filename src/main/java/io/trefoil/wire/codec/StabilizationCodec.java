@@ -202,6 +202,7 @@ public final class StabilizationCodec {
         encode(out, CopyPage.PROMISES_FIELD_NUMBER, entry);
       }
     }
+    out.bool(CopyPage.IS_IDLE_FIELD_NUMBER, page.isIdle());
     out.end(message);
   }
 
@@ -213,7 +214,7 @@ public final class StabilizationCodec {
     Ballot floor = ModelCodec.ballot(in.message(CopyPage.FLOOR_FIELD_NUMBER));
     entries.addAll(in.repeated(CopyPage.PROMISES_FIELD_NUMBER, StabilizationCodec::promise));
     entries.sort(Comparator.comparing(StoredRegister::key));
-    return new Page(number, after, entries, next, floor);
+    return new Page(number, after, entries, next, floor, in.bool(CopyPage.IS_IDLE_FIELD_NUMBER));
   }
 
   private static void encode(ProtoWriter out, int field, StoredRegister entry) {

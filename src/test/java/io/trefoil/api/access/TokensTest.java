@@ -175,6 +175,7 @@ class TokensTest extends ApiTest {
     "reader,   DELETE, /v1/kv/k,                                403",
     "reader,   GET,    /v1/kv,                                  200",
     "reader,   GET,    /v1/cluster,                             200",
+    "writer,   POST,   /v1/kv:ingest?restore=1,                 403",
     "reader,   POST,   /v1/snapshots,                           403",
     "reader,   GET,    /v1/snapshots/0,                         403",
     "reader,   DELETE, /v1/snapshots/0,                         403",

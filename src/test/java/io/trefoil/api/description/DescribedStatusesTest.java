@@ -44,6 +44,7 @@ class DescribedStatusesTest extends ApiTest {
           "POST /v1/kv:transaction 412",
           "POST /v1/kv:batch 429",
           "POST /v1/kv:announce 429",
+          "POST /v1/kv:ingest 429",
           "GET /v1/cluster/events 200",
           "GET /v1/cluster/events 429",
           "GET /v1/cluster/keys/{key} 429",
@@ -113,6 +114,7 @@ class DescribedStatusesTest extends ApiTest {
           case "/v1/kv:add" -> status == 409 ? "?key=text&add=1" : "?key=k&add=1";
           case "/v1/kv:expire" -> status == 404 ? "?key=absent&expire=1h" : "?key=k&expire=1h";
           case "/v1/kv:announce" -> "?action=delete&prefix=k";
+          case "/v1/kv:ingest" -> "?restore=1";
           case "/v1/kv/{key}" -> isPost ? queryOfPost(status) : "";
           default -> "";
         };

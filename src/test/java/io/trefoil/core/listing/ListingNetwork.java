@@ -33,7 +33,7 @@ final class ListingNetwork
 
     @Override
     protected ListingMachine boot() {
-      return new ListingMachine(runs, this, this, new HybridClock(id, runs), rules);
+      return new ListingMachine(id, runs, this, this, new HybridClock(id, runs), rules);
     }
   }
 }

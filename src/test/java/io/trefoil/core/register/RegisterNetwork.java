@@ -290,6 +290,7 @@ final class RegisterNetwork extends PulsedNetwork {
           disk.remove(0, key);
           replicas.put(replica.partition(), replica);
         }
+        case RegisterWrite.Page(var all) -> all.forEach(this::written);
         case RegisterWrite.Unlisted(_, Key key) -> disk.unlist(key);
         case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
           if (!erased.isEmpty()) {

@@ -82,6 +82,7 @@ final class Turmoil extends PulsedNetwork {
         case RegisterWrite.Collected(PartitionReplica raised, Key key, _) ->
             new Disk(with(key, Register.EMPTY), Optional.of(raised));
         case RegisterWrite.Unlisted _ -> this;
+        case RegisterWrite.Page _ -> throw new AssertionError("nothing is restored here");
         case RegisterWrite.ReplicasChanged(var kept, var erased) ->
             new Disk(erased.isEmpty() ? registers : Map.of(), kept.stream().findFirst());
       };
@@ -473,7 +474,7 @@ final class Turmoil extends PulsedNetwork {
         case Outcome.Inspected _,
             Outcome.Transacted _,
             Outcome.Listed _,
-            Outcome.OfSnapshot _,
+            Outcome.OfStore _,
             Outcome.Unchanged _,
             Outcome.Invalid _,
             Outcome.NotDone _,

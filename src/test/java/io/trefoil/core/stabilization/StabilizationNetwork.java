@@ -60,6 +60,7 @@ public final class StabilizationNetwork
   public final List<Packet<StabilizationMessage>> sent = new ArrayList<>();
 
   long copyBytesPerSecond = CopyPolicy.DEFAULT.bytesPerSecond();
+  boolean limitsIdleNodes = true;
   int sharePercent = 50;
   Duration scrubEvery = Duration.ofHours(1);
   int sessions = CopyPolicy.DEFAULT.sessions();
@@ -205,7 +206,8 @@ public final class StabilizationNetwork
 
     @Override
     protected Stabilizer boot() {
-      var policy = new CopyPolicy(copyBytesPerSecond, sharePercent, scrubEvery, sessions);
+      var policy =
+          new CopyPolicy(copyBytesPerSecond, limitsIdleNodes, sharePercent, scrubEvery, sessions);
       var settings = new StabilizationSettings(runs, policy, pageBytes, rules);
       pacer = new Pacer(sharePercent, copyBytesPerSecond);
       return new Stabilizer(id, this, this, pacer, settings);

@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StabilizerTest {
 
@@ -397,6 +399,18 @@ class StabilizerTest {
             .findFirst();
     net.deliver(first.orElseThrow());
     assertEquals(copied, net.site(1).machine.orElseThrow().copiedBytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void theDefaultRateIsKeptOnlyIfEitherNodeHasClients(int withClients) {
+    net.limitsIdleNodes = false;
+    net.sharePercent = 100;
+    if (withClients > 0) {
+      net.site(withClients).hasClients = true;
+    }
+    copySlowlyForFiveSeconds();
+    assertEquals(withClients == 0, net.site(1).held(0).size() == 200);
   }
 
   @Test

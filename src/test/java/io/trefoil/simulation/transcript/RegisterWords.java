@@ -58,6 +58,8 @@ record RegisterWords(Names names) {
       case RegisterMessage.Delayed m -> "Delayed by " + m.waitMillis() + " ms";
       case RegisterMessage.Declined _ -> "Declined";
       case RegisterMessage.Inquire m -> m.mustYield() ? "Inquire, and yield" : "Inquire";
+      case RegisterMessage.Ingest _ -> "Ingest";
+      case RegisterMessage.Ingested _ -> "Ingested";
       case RegisterMessage.Heartbeat m -> m.isRunning() ? "Heartbeat" : "Heartbeat: ended";
     };
   }
@@ -65,7 +67,7 @@ record RegisterWords(Names names) {
   String outcome(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Found(var record, _) -> "found " + names.record(record);
-      case Outcome.OfSnapshot snapshot -> snapshot.toString();
+      case Outcome.OfStore snapshot -> snapshot.toString();
       case Outcome.Listed(var keys, _, _) -> "listed " + keys.size() + " keys";
       case Outcome.Inspected(var replicaStates) ->
           "inspected " + replicaStates.size() + " replicas";

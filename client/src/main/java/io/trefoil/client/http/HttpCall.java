@@ -213,7 +213,8 @@ public final class HttpCall {
   }
 
   Optional<String> flawOf(Answer.Done answer) {
-    if (fields.isEmpty()) {
+    // The fields are those of JSON. A caller that asks for another format checks it by itself.
+    if (fields.isEmpty() || answer.header("Content-Type").equals(headers.get("Accept"))) {
       return Optional.empty();
     }
     if (!answer.json().isObject()) {

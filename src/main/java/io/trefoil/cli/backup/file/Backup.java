@@ -62,10 +62,15 @@ public record Backup(BackupTarget target, String folder, Manifest manifest) {
   /// @throws DamagedBackupException if a file is missing or damaged
   public void forEach(Consumer<SavedRecord> action) throws IOException {
     for (FileSummary file : manifest.files()) {
-      try (RecordsReader reader = open(file)) {
-        for (var next = reader.next(); next.isPresent(); next = reader.next()) {
-          action.accept(next.get());
-        }
+      forEach(file, action);
+    }
+  }
+
+  /// The same for one file.
+  public void forEach(FileSummary file, Consumer<SavedRecord> action) throws IOException {
+    try (RecordsReader reader = open(file)) {
+      for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+        action.accept(next.get());
       }
     }
   }

@@ -1,12 +1,11 @@
 package io.trefoil.cli.backup.file;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.trefoil.cli.backup.proto.BackupProto.Entry;
-import io.trefoil.cli.backup.proto.BackupProto.Head;
-import io.trefoil.cli.backup.proto.BackupProto.Saved;
-import io.trefoil.cli.backup.proto.BackupProto.Tail;
-import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
+import io.trefoil.service.proto.BackupProto.Entry;
+import io.trefoil.service.proto.BackupProto.Head;
+import io.trefoil.service.proto.BackupProto.Saved;
+import io.trefoil.service.proto.BackupProto.Tail;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -143,13 +142,7 @@ public final class RecordsReader implements AutoCloseable {
 
   private SavedRecord saved(Saved saved, long at) throws DamagedBackupException {
     try {
-      SavedRecord record =
-          new SavedRecord(
-              new Key(saved.getKey()),
-              saved.getContentType(),
-              saved.getValue().toByteArray(),
-              saved.getEtag(),
-              saved.getExpiresAtMillis());
+      SavedRecord record = SavedRecord.of(saved);
       records++;
       bytes += record.bytes();
       return record;

@@ -1,10 +1,8 @@
 package io.trefoil.cli.backup.file;
 
-import com.google.protobuf.UnsafeByteOperations;
-import io.trefoil.cli.backup.proto.BackupProto.Entry;
-import io.trefoil.cli.backup.proto.BackupProto.Head;
-import io.trefoil.cli.backup.proto.BackupProto.Saved;
-import io.trefoil.cli.backup.proto.BackupProto.Tail;
+import io.trefoil.service.proto.BackupProto.Entry;
+import io.trefoil.service.proto.BackupProto.Head;
+import io.trefoil.service.proto.BackupProto.Tail;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,15 +43,7 @@ final class RecordsWriter {
   void add(SavedRecord saved) {
     records++;
     bytes += saved.bytes();
-    Saved entry =
-        Saved.newBuilder()
-            .setKey(saved.key().text())
-            .setContentType(saved.contentType())
-            .setValue(UnsafeByteOperations.unsafeWrap(saved.value()))
-            .setEtag(saved.etag())
-            .setExpiresAtMillis(saved.expiresAtMillis())
-            .build();
-    write(Entry.newBuilder().setSaved(entry).build());
+    write(Entry.newBuilder().setSaved(saved.message()).build());
   }
 
   /// Completes the file, and stores it.

@@ -7,4 +7,7 @@ public sealed interface ListingAlarm {
   ///
   /// @param number the listing's [ListingMessage#number]
   record RepeatDue(long number) implements ListingAlarm {}
+
+  /// The time of the count with this number is over.
+  record CountDue(long number) implements ListingAlarm {}
 }

@@ -29,4 +29,22 @@ public sealed interface ListingMessage {
   record HeldKeys(
       long number, long epoch, List<HeldKey> keys, Optional<Key> end, List<Integer> damaged)
       implements ListingMessage {}
+
+  /// Asks a voter for a [Summary] of a range of keys in each of some partitions.
+  ///
+  /// @param epoch of the asker's map. A voter with another map sends no summary
+  /// @param after the range begins behind this key
+  /// @param end the range ends before this text
+  record Summarize(long number, long epoch, List<Integer> partitions, Key after, String end)
+      implements ListingMessage {}
+
+  /// Answers [Summarize]. It leaves out the partitions that the voter cannot summarize.
+  record Summaries(long number, List<Summary> summaries) implements ListingMessage {}
+
+  /// What a voter holds in a range of one partition, where no key is locked or has expired.
+  ///
+  /// @param keys how many have a value
+  /// @param bytes of those keys and their values
+  /// @param hash of the keys and ballots of all records, also of tombstones
+  record Summary(int partition, long keys, long bytes, long hash) {}
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /// Answers which keys this node holds, from the index on its disk. A question is dropped if this
 /// node may not vote, or is busy with too many others. The listing node repeats its question, so no
@@ -38,14 +39,19 @@ public final class KeyServer {
   private final ReplicaDamage replicas;
   private final Set<Rule> rules;
   private final Map<Long, Reading> readings = new LinkedHashMap<>();
-  private long requestIds;
+  private final LongSupplier requestIds;
 
   /// A question that waits for the disk.
   ///
   /// @param epoch the epoch of this node's map when the scan started
   private record Reading(Peer from, ListKeys question, long epoch) {}
 
-  public KeyServer(ClusterDirectory directory, ReplicaDamage replicas, Set<Rule> rules) {
+  public KeyServer(
+      LongSupplier requestIds,
+      ClusterDirectory directory,
+      ReplicaDamage replicas,
+      Set<Rule> rules) {
+    this.requestIds = requestIds;
     this.rules = rules;
     this.directory = directory;
     this.replicas = replicas;
@@ -65,10 +71,11 @@ public final class KeyServer {
     } else if (directory.mayVote(turn.now())
         && readings.size() < MAX_READINGS
         && !readings.containsValue(reading)) {
-      readings.put(++requestIds, reading);
+      long requestId = requestIds.getAsLong();
+      readings.put(requestId, reading);
       int most = Math.min(question.most(), maxKeys(question.scope()));
       var selection = new Selection.ByKey(question.scope(), question.after(), most);
-      turn.scan(requestIds, selection, MAX_BYTES);
+      turn.scan(requestId, selection, MAX_BYTES);
     }
   }
 

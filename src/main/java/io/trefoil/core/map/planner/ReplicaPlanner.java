@@ -86,15 +86,18 @@ final class ReplicaPlanner {
       List<Integer> unsettled = unsettled();
       unsettled.forEach(partition -> sets.set(partition, goOn(partition, sets.get(partition))));
       long moving = unsettled.stream().map(sets::get).filter(ReplicaSet::isMoving).count();
-      unsettled.stream()
-          .filter(partition -> isDue(partition, sets.get(partition)))
-          .sorted(Comparator.comparingInt(partition -> urgency(sets.get(partition))))
-          .limit(Math.max(0, policy.movesAtOnce() - moving))
-          .forEach(
-              partition -> {
-                var set = sets.get(partition);
-                sets.set(partition, set.moving(epoch, target(partition, set)));
-              });
+      List<Integer> due =
+          unsettled.stream()
+              .filter(partition -> isDue(partition, sets.get(partition)))
+              .sorted(Comparator.comparingInt(partition -> urgency(sets.get(partition))))
+              .toList();
+      for (int partition : due) {
+        var set = sets.get(partition);
+        // A set that has lost a voter lacks redundancy, so it does not wait for its turn.
+        if (moving++ < policy.movesAtOnce() || left(set).size() < set.old().size()) {
+          sets.set(partition, set.moving(epoch, target(partition, set)));
+        }
+      }
       return sets;
     }
 

@@ -15,8 +15,8 @@ import java.util.Optional;
 /// @param survivorAfter how long they must be dead before a survivor goes on; longer means that
 ///   less is lost when they return, and that the partition is unavailable for longer when they do
 ///   not
-/// @param movesAtOnce how many partitions move at the same time; more finishes earlier and costs
-///   more load
+/// @param movesAtOnce how many partitions move at the same time, unless they have lost a voter;
+///   more finishes earlier and costs more load
 public record MapPolicy(
     Duration evictionDelay,
     Duration seatDelay,

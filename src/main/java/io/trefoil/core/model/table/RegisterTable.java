@@ -173,7 +173,8 @@ public final class RegisterTable {
         .entrySet()
         .stream()
         .takeWhile(
-            entry -> part.before().map(end -> entry.getKey().compareTo(end) < 0).orElse(true))
+            entry ->
+                part.before().map(end -> Key.compare(entry.getKey().text(), end) < 0).orElse(true))
         .filter(entry -> part.wanted().test(entry.getKey()))
         .map(entry -> new StoredRegister(entry.getKey(), entry.getValue()))
         .iterator();

@@ -46,9 +46,9 @@ public sealed interface Selection {
   /// @param after start after this key; empty to start with the first
   /// @param wanted filters the keys, and may be called on any thread. Other registers are not
   ///   decoded
-  /// @param before end before this key; empty to end with the last
+  /// @param before end before this text, which need not be a key; empty to end with the last
   record OfPartition(
-      int partition, Optional<Key> after, Predicate<Key> wanted, Optional<Key> before)
+      int partition, Optional<Key> after, Predicate<Key> wanted, Optional<String> before)
       implements InPartition {
 
     /// All registers of a partition.
@@ -63,7 +63,7 @@ public sealed interface Selection {
           partition,
           Optional.of(after.orElse(first)),
           _ -> true,
-          Optional.of(first.lastWithPrefix()));
+          Optional.of(first.lastWithPrefix().text()));
     }
   }
 

@@ -48,6 +48,12 @@ public sealed interface RegisterAlarm {
   /// The transactions that hold locks must be asked whether they are still running.
   record InquiriesDue() implements RegisterAlarm {}
 
+  /// The page of a restore with this number must be sent again, or has reached its deadline.
+  record PageDue(long number) implements RegisterAlarm {}
+
+  /// No page of a restore has come for a while.
+  record PagesEnded() implements RegisterAlarm {}
+
   /// The transaction with this number has reached its deadline.
   record TransactionDue(long number) implements RegisterAlarm {}
 }

@@ -3,6 +3,7 @@ package io.trefoil.core.register.protocol;
 import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.DedupState;
+import io.trefoil.core.model.InitialValue;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.OperationKind;
@@ -273,6 +274,23 @@ public sealed interface RegisterMessage {
 
   /// Answers [Recall] with those of the requested rows that the voter has.
   record Recalled(RoundId roundId, List<StoredOutcome> outcomes) implements Answer {}
+
+  /// Asks a voter to store its part of a page of a restore. Answered by [Ingested].
+  ///
+  /// @param number identifies the question. The answer repeats it
+  /// @param restore identifies the restore
+  /// @param epoch of the sender's map
+  /// @param ballot an [initial][Ballot#initial] one, under which the values are accepted
+  /// @param values none if the sender only asks whether the voter has the same map
+  record Ingest(long number, long restore, long epoch, Ballot ballot, List<InitialValue> values)
+      implements RegisterMessage {}
+
+  /// Answers [Ingest] once the values are durable, or refuses it.
+  ///
+  /// @param checksum the [InitialValue#checksum] of what was stored
+  /// @param isAlone whether the voter has stored nothing but pages of this restore
+  record Ingested(long number, boolean isStored, int checksum, boolean isAlone)
+      implements RegisterMessage {}
 
   /// One key of a [Settle], with the ballot that the voters have accepted for it.
   record Settled(Key key, int partition, Ballot ballot) {}

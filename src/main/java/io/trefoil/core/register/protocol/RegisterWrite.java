@@ -9,6 +9,12 @@ import java.util.Optional;
 
 /// The writes that the register machine asks the disk to make durable.
 public sealed interface RegisterWrite {
+
+  /// The registers that get a new state by this write.
+  default List<Changed> registers() {
+    return this instanceof Changed changed ? List.of(changed) : List.of();
+  }
+
   /// A write that replaces or removes the register of one key.
   sealed interface OfKey extends RegisterWrite {
     Key key();
@@ -35,6 +41,9 @@ public sealed interface RegisterWrite {
       this(partition, key, Indexed.NOT, register);
     }
   }
+
+  /// Stores the registers of a page of a restore. None of their keys has had a register.
+  record Page(List<Changed> registers) implements RegisterWrite {}
 
   /// Removes a register that is no longer needed: a tombstone that all voters hold, or an expired
   /// row of an idempotency table. The same write stores the partition's floor, so that a crash

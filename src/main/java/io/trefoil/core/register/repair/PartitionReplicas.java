@@ -2,7 +2,6 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -55,7 +54,6 @@ public final class PartitionReplicas {
   /// The interval at which stalled registers are tried again.
   private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
-  private final NodeId self;
   private final ClusterDirectory directory;
   private final HybridClock clock;
   private final ReplicaTable replicaTable;
@@ -68,7 +66,6 @@ public final class PartitionReplicas {
   private final List<Stalled> stalled = new ArrayList<>();
 
   public PartitionReplicas(
-      NodeId self,
       ClusterDirectory directory,
       HybridClock clock,
       ReplicaTable replicaTable,
@@ -79,7 +76,6 @@ public final class PartitionReplicas {
       DisplacedValues displaced) {
     this.displaced = displaced;
     this.proposer = proposer;
-    this.self = self;
     this.directory = directory;
     this.clock = clock;
     this.replicaTable = replicaTable;
@@ -125,7 +121,7 @@ public final class PartitionReplicas {
       store.erase(partition);
     }
     for (int partition = 0; partition < directory.partitions(); partition++) {
-      boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
+      boolean votes = replicaTable.votesIn(partition);
       if (!votes || change.erased().contains(partition)) {
         pending.settle(partition, Long.MAX_VALUE);
       }
@@ -145,7 +141,7 @@ public final class PartitionReplicas {
   /// @param requestId returned by [#takeDurableRequestId] once the erasure is durable, or at once
   ///   if nothing is erased
   public void drop(int partition, long requestId, RegisterTurn turn) {
-    boolean votes = directory.replicaSet(partition).filter(s -> s.contains(self)).isPresent();
+    boolean votes = replicaTable.votesIn(partition);
     if (!votes && replicaTable.of(partition).isPresent()) {
       replicaTable.drop(partition);
       store.erase(partition);

@@ -3,7 +3,6 @@ package io.trefoil.core.snapshot.holder;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.IdempotencyRow;
 import io.trefoil.core.model.Key;
@@ -23,6 +22,7 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotTimes;
 import io.trefoil.core.snapshot.protocol.SnapshotTurn;
 import io.trefoil.core.snapshot.protocol.SnapshotWrite;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -206,22 +206,19 @@ public final class PartHolder {
   public void scanned(
       long requestId, List<StoredRegister> registers, boolean last, SnapshotTurn turn) {
     Scan scan = scans.remove(requestId);
-    List<StoredRegister> records =
-        registers.stream()
-            .filter(stored -> !IdempotencyRow.isRow(stored.key()))
-            .flatMap(stored -> recordOnly(stored).stream())
-            .toList();
+    List<StoredRegister> records = new ArrayList<>(registers.size());
+    for (StoredRegister stored : registers) {
+      Register register = stored.register();
+      if (register.record().isPresent() && !IdempotencyRow.isRow(stored.key())) {
+        records.add(
+            new StoredRegister(
+                stored.key(), Register.accepting(register.accepted(), register.record().get())));
+      }
+    }
     Optional<Key> end = last ? Optional.empty() : Optional.of(registers.getLast().key());
-    turn.send(scan.reader, new Records(scan.question.number(), records, end));
+    var page = new Records(scan.question.number(), records, end);
+    turn.send(scan.reader, scan.question.isForDigest() ? page.digest() : page);
     discardIfUnused(scan.part(), turn);
-  }
-
-  private static Optional<StoredRegister> recordOnly(StoredRegister stored) {
-    Ballot accepted = stored.register().accepted();
-    return stored
-        .register()
-        .record()
-        .map(record -> new StoredRegister(stored.key(), Register.accepting(accepted, record)));
   }
 
   /// Handles damaged data. This snapshot is lost, and the next one does without the replica.

@@ -45,14 +45,29 @@ public sealed interface SnapshotMessage {
       implements SnapshotMessage {}
 
   /// A reader asks a holder for records.
-  record FetchRecords(long number, Selection.InSnapshot selection) implements SnapshotMessage {}
+  ///
+  /// @param isForDigest whether a [Digest] is enough, because another holder sends the records
+  record FetchRecords(long number, Selection.InSnapshot selection, boolean isForDigest)
+      implements SnapshotMessage {}
 
   /// A page of a part.
   ///
   /// @param registers each with a record, and without promise and dedup state
   /// @param end the last key that was examined; empty if the selection has no further keys
   record Records(long number, List<StoredRegister> registers, Optional<Key> end)
-      implements SnapshotMessage {}
+      implements SnapshotMessage {
+
+    /// What a holder with the same records sends in their place.
+    public Digest digest() {
+      return new Digest(
+          number, registers.stream().mapToLong(StoredRegister::recordHash).sum(), end);
+    }
+  }
+
+  /// Stands for a page of [Records].
+  ///
+  /// @param hash of their keys and ballots
+  record Digest(long number, long hash, Optional<Key> end) implements SnapshotMessage {}
 
   /// Tells the owner that the client is done.
   record CloseSnapshot(long number) implements SnapshotMessage {}

@@ -8,6 +8,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
 import io.trefoil.core.model.SnapshotId;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
@@ -74,7 +75,7 @@ final class PageBuilder {
             new Range(
                 rest.from(), rest.prefix(), rest.after(), Selection.InSnapshot.MAX_REGISTERS));
       }
-      Map.Entry<Key, Record> first = fetched.get().records().firstEntry();
+      Map.Entry<Key, Record> first = firstFetched();
       if (first == null) {
         rest = fetched.get().end().map(rest::behind).orElseGet(rest::nextPartition);
         fetched = Optional.empty();
@@ -90,12 +91,20 @@ final class PageBuilder {
     return Optional.empty();
   }
 
+  /// Null if all that was fetched is on the page.
+  private Map.Entry<Key, Record> firstFetched() {
+    Map.Entry<Key, Register> first = fetched.orElseThrow().records().firstEntry();
+    return first == null
+        ? null
+        : Map.entry(first.getKey(), first.getValue().record().orElseThrow());
+  }
+
   /// Takes the result of the lookup that [#advance] has asked for.
   void found(Merged result) {
     if (fetched.isEmpty()) {
       fetched = Optional.of(result);
     } else {
-      Map.Entry<Key, Record> locked = fetched.get().records().firstEntry();
+      Map.Entry<Key, Record> locked = firstFetched();
       KeyLock lock = locked.getValue().lock().orElseThrow();
       add(locked.getKey(), decided(locked.getKey(), lock, result).orElse(locked.getValue()));
     }
@@ -105,7 +114,7 @@ final class PageBuilder {
   private static Optional<Record> decided(Key key, KeyLock lock, Merged primaries) {
     LockId primary = lock.primaryOf(key);
     return Stream.ofNullable(primaries.records().get(primary.key()))
-        .flatMap(record -> record.decisionOf(primary.version()).stream())
+        .flatMap(register -> register.record().orElseThrow().decisionOf(primary.version()).stream())
         .filter(write -> write.lock().equals(new LockId(key, lock.version())))
         .findFirst()
         .flatMap(DecidedWrite::record);
@@ -113,8 +122,8 @@ final class PageBuilder {
 
   private void add(Key key, Record record) {
     Merged source = fetched.orElseThrow();
-    Check.that(key.equals(source.records().firstKey()), "a page skips no record");
-    source.records().remove(key);
+    Key first = source.records().pollFirstEntry().getKey();
+    Check.that(key.equals(first), "a page skips no record");
     rest = rest.behind(key);
     if (record.visibleAt(source.wallMillis()) && !HiddenKeys.contains(key)) {
       values.put(key, record.withLock(Optional.empty()));

@@ -3,14 +3,17 @@ package io.trefoil.core.snapshot.reader;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Register;
+import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Digest;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.FetchRecords;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Locate;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Located;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotPart;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +21,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /// One read of some keys of a partition: it asks the owner for the parts, fetches records from each
-/// of them, and merges these.
+/// of them, and merges these. Usually all parts are equal. So at first only one holder sends its
+/// records, and the others a digest. A holder whose digest differs is asked for its records too.
 final class PartLookup {
 
   /// The wanted keys, as in [Selection.InSnapshot].
@@ -30,17 +35,31 @@ final class PartLookup {
   ///
   /// @param end the range is complete up to this key; empty if all of it is
   /// @param wallMillis the time of the snapshot
-  record Merged(NavigableMap<Key, Record> records, Optional<Key> end, long wallMillis) {}
+  record Merged(NavigableMap<Key, Register> records, Optional<Key> end, long wallMillis) {}
+
+  private static final BinaryOperator<Register> LATER =
+      BinaryOperator.maxBy(Comparator.comparing(Register::accepted));
 
   final long number;
   final PageBuilder page;
   int repeats;
 
   private final Range range;
+  private final NodeId self;
+  private final boolean takesDigests;
+  private final Map<NodeId, Digest> digests = new LinkedHashMap<>();
+
+  /// The digests of the [#answers].
+  private final List<Digest> known = new ArrayList<>();
+
   private final Map<NodeId, Records> answers = new LinkedHashMap<>();
   private Optional<Located> located = Optional.empty();
 
-  PartLookup(long number, PageBuilder page, Range range) {
+  /// @param self this node, which sends the records if it is a holder
+  /// @param takesDigests whether the holders know digests
+  PartLookup(long number, PageBuilder page, Range range, NodeId self, boolean takesDigests) {
+    this.self = self;
+    this.takesDigests = takesDigests;
     this.number = number;
     this.page = page;
     this.range = range;
@@ -52,14 +71,30 @@ final class PartLookup {
     if (located.isEmpty()) {
       questions.put(page.id().owner(), new Locate(number, page.id().number(), range.partition));
     }
-    for (SnapshotPart part : located.map(Located::parts).orElse(List.of())) {
+    List<SnapshotPart> parts = located.map(Located::parts).orElse(List.of());
+    for (SnapshotPart part : parts) {
+      NodeId holder = part.holder();
       var selection =
           new Selection.InSnapshot(
               part.number(), range.partition, range.prefix, range.after, range.most);
-      questions.put(part.holder(), new FetchRecords(number, selection));
+      if (!answers.containsKey(holder) && (!digests.containsKey(holder) || differs(holder))) {
+        boolean isForDigest =
+            takesDigests && !digests.containsKey(holder) && !holder.equals(senderOf(parts));
+        questions.put(holder, new FetchRecords(number, selection, isForDigest));
+      }
     }
-    questions.keySet().removeAll(answers.keySet());
     return questions;
+  }
+
+  private NodeId senderOf(List<SnapshotPart> parts) {
+    return parts.stream().anyMatch(part -> part.holder().equals(self))
+        ? self
+        : parts.get(range.partition % parts.size()).holder();
+  }
+
+  /// Whether a holder's digest stands for other records than those that have come.
+  private boolean differs(NodeId holder) {
+    return !known.isEmpty() && !known.contains(digests.get(holder));
   }
 
   /// Takes the owner's answer, and returns whether it is new.
@@ -69,12 +104,20 @@ final class PartLookup {
     return isNew;
   }
 
-  /// Takes a holder's answer, and returns whether all have answered.
-  boolean add(NodeId holder, Records answer) {
-    if (questions().get(holder) instanceof FetchRecords) {
-      answers.put(holder, answer);
+  /// Takes a holder's [Records] or [Digest], and returns the questions that follow from it.
+  Map<NodeId, SnapshotMessage> add(NodeId holder, SnapshotMessage answer) {
+    Map<NodeId, SnapshotMessage> before = questions();
+    if (before.get(holder) instanceof FetchRecords question) {
+      if (answer instanceof Records records) {
+        answers.put(holder, records);
+        known.add(records.digest());
+      } else if (answer instanceof Digest digest && question.isForDigest()) {
+        digests.put(holder, digest);
+      }
     }
-    return questions().isEmpty();
+    Map<NodeId, SnapshotMessage> further = questions();
+    further.entrySet().removeAll(before.entrySet());
+    return further;
   }
 
   /// Merges the answers up to the end of the shortest one.
@@ -82,11 +125,12 @@ final class PartLookup {
     Check.that(questions().isEmpty(), "records are merged only when all parts have answered");
     Optional<Key> end =
         answers.values().stream().flatMap(answer -> answer.end().stream()).min(Key::compareTo);
-    NavigableMap<Key, Record> records = new TreeMap<>();
-    answers.values().stream()
-        .flatMap(answer -> answer.registers().stream())
-        .sorted(Comparator.comparing(stored -> stored.register().accepted()))
-        .forEach(stored -> records.put(stored.key(), stored.register().record().orElseThrow()));
+    NavigableMap<Key, Register> records = new TreeMap<>();
+    for (Records answer : answers.values()) {
+      for (StoredRegister stored : answer.registers()) {
+        records.merge(stored.key(), stored.register(), LATER);
+      }
+    }
     end.ifPresent(last -> records.tailMap(last, false).clear());
     return new Merged(records, end, located.orElseThrow().wallMillis());
   }

@@ -3,13 +3,14 @@ package io.trefoil.core.snapshot.reader;
 import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Check;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Located;
-import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotTurn;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,12 +31,15 @@ public final class SnapshotReader {
   private static final long TIMEOUT_NANOS = SnapshotRequest.TIMEOUT_MILLIS * 1_000_000;
   private static final Backoff BACKOFF = new Backoff(200_000_000, TIMEOUT_NANOS);
 
+  private final NodeId self;
   private final LongSupplier numbers;
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
   private final Map<Long, PartLookup> lookups = new LinkedHashMap<>();
 
-  public SnapshotReader(LongSupplier numbers, ClusterDirectory directory, Set<Rule> rules) {
+  public SnapshotReader(
+      NodeId self, LongSupplier numbers, ClusterDirectory directory, Set<Rule> rules) {
+    this.self = self;
     this.numbers = numbers;
     this.directory = directory;
     this.rules = rules;
@@ -55,22 +59,27 @@ public final class SnapshotReader {
     if (needed.isEmpty() || page.hasProgress() && turn.nanos() - page.beganNanos >= PAGE_NANOS) {
       turn.reply(page.requestNumber, page.build());
     } else {
-      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get());
+      boolean takesDigests = directory.version() >= ClusterVersion.BULK;
+      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get(), self, takesDigests);
       lookups.put(lookup.number, lookup);
       ask(lookup, turn);
     }
   }
 
   private void ask(PartLookup lookup, SnapshotTurn turn) {
-    for (var question : lookup.questions().entrySet()) {
-      if (directory.isReachable(question.getKey())) {
-        turn.send(directory.peer(question.getKey()), question.getValue());
-      }
-    }
+    send(lookup.questions(), turn);
     long repeat = turn.nanos() + BACKOFF.afterRepeats(lookup.repeats);
     turn.wakeAt(
         new SnapshotAlarm.ReaderDue(lookup.number),
         Math.min(repeat, lookup.page.beganNanos + TIMEOUT_NANOS));
+  }
+
+  private void send(Map<NodeId, SnapshotMessage> questions, SnapshotTurn turn) {
+    for (var question : questions.entrySet()) {
+      if (directory.isReachable(question.getKey())) {
+        turn.send(directory.peer(question.getKey()), question.getValue());
+      }
+    }
   }
 
   /// Takes the owner's answer, and asks the holders.
@@ -82,9 +91,13 @@ public final class SnapshotReader {
   }
 
   /// Takes a holder's answer, and goes on with the page if it was the last one.
-  public void fetched(NodeId holder, Records answer, SnapshotTurn turn) {
+  public void fetched(NodeId holder, SnapshotMessage answer, SnapshotTurn turn) {
     PartLookup lookup = lookups.get(answer.number());
-    if (lookup != null && lookup.add(holder, answer)) {
+    if (lookup == null) {
+      return;
+    }
+    send(lookup.add(holder, answer), turn);
+    if (lookup.questions().isEmpty()) {
       end(lookup, turn);
       lookup.page.found(lookup.merge());
       advance(lookup.page, turn);

@@ -79,10 +79,11 @@ public final class Scrubber {
   }
 
   /// Discards the checksums of the next partition and queues it, so that its comparison reads the
-  /// disk.
+  /// disk. A closed cluster is not scrubbed, because that would disturb the pages of its restore.
   public void scrubDue(StabilizationTurn turn) {
     table
         .following(last)
+        .filter(_ -> !directory.isClosed())
         .ifPresent(
             state -> {
               last = state.partition;

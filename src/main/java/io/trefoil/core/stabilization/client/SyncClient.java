@@ -189,8 +189,10 @@ public final class SyncClient {
     long bytes = StoredRegister.bytesOf(page.entries());
     copiedBytes += bytes;
     session.state.copiedBytes += bytes;
-    // The request was charged as a full page. Correct that to the real size.
-    pacer.copied(bytes - settings.pageBytes(), turn.now());
+    boolean isLimited =
+        settings.policy().limitsIdleNodes() || !page.isIdle() || pacer.hasClients(turn.now());
+    // The request was charged as a full page. Correct that to what counts against the limit.
+    pacer.copied((isLimited ? bytes : 0) - settings.pageBytes(), turn.now());
     usualPageBytes =
         Math.clamp(bytes, usualPageBytes - usualPageBytes / FULL_PAGES, settings.pageBytes());
     Optional<Key> next = page.next();

@@ -91,9 +91,9 @@ public final class BucketSums {
   public long fingerprint(Ballot floor) {
     long hash = 0;
     for (long sum : sums) {
-      hash = mix(hash ^ sum);
+      hash = Ballot.mix(hash ^ sum);
     }
-    return hash(hash, floor);
+    return floor.hashAt(hash);
   }
 
   /// A new array with the checksum of each bucket.
@@ -112,27 +112,12 @@ public final class BucketSums {
   public static long hash(long position, Register register) {
     long hash = 0;
     if (register.record().isPresent()) {
-      hash += hash(position, register.accepted());
+      hash += register.accepted().hashAt(position);
     }
     if (register.promised().above(register.accepted())) {
-      hash += hash(mix(position), register.promised());
+      hash += register.promised().hashAt(Ballot.mix(position));
     }
     return hash;
-  }
-
-  private static long hash(long position, Ballot ballot) {
-    long hash = mix(position ^ ballot.epoch());
-    hash = mix(hash ^ ballot.at().bits());
-    hash = mix(hash ^ ballot.node().bits());
-    return mix(mix(hash ^ ballot.draw()) ^ ballot.step());
-  }
-
-  /// Scrambles the bits of a number with the finalizer of SplitMix64 (Steele, Lea and Flood, 2014).
-  private static long mix(long bits) {
-    long mixed = bits + 0x9e3779b97f4a7c15L;
-    mixed = (mixed ^ mixed >>> 30) * 0xbf58476d1ce4e5b9L;
-    mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
-    return mixed ^ mixed >>> 31;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.time.Duration;
 ///
 /// @param bytesPerSecond the maximum rate at which a node fetches registers from other nodes. A
 ///   higher rate restores full replication sooner, but slows clients more in the meantime
+/// @param limitsIdleNodes whether that rate also applies while neither node has clients
 /// @param percent the share of time, from 1 to 100, that all background work together gets while
 ///   there are clients. A lower share affects clients less, but restores full replication later
 /// @param scrubEvery the interval in which every replica is read from disk and compared once. A
@@ -15,17 +16,19 @@ import java.time.Duration;
 ///   that go through a whole replica, to the requests that a source reads for, and to erasures. It
 ///   is no setting: only the simulator lowers it, so that its few partitions have to wait like the
 ///   many of a real cluster
-public record CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery, int sessions) {
+public record CopyPolicy(
+    long bytesPerSecond, boolean limitsIdleNodes, int percent, Duration scrubEvery, int sessions) {
 
   private static final int SESSIONS = 32;
 
-  /// The defaults: 64 MiB/s, which is half of a 1 Gbit/s network; 15 % of the time; one scrub per
-  /// hour.
-  public static final CopyPolicy DEFAULT = new CopyPolicy(64L << 20, 15, Duration.ofHours(1));
+  /// The defaults: beside clients 64 MiB/s, which is half of a 1 Gbit/s network, and 15 % of the
+  /// time; one scrub per hour.
+  public static final CopyPolicy DEFAULT =
+      new CopyPolicy(64L << 20, false, 15, Duration.ofHours(1), SESSIONS);
 
-  /// A policy with the usual 32 sessions.
+  /// A policy whose rate always applies, with the usual 32 sessions.
   public CopyPolicy(long bytesPerSecond, int percent, Duration scrubEvery) {
-    this(bytesPerSecond, percent, scrubEvery, SESSIONS);
+    this(bytesPerSecond, true, percent, scrubEvery, SESSIONS);
   }
 
   /// @throws Check.Broken if the rate or the interval is not positive, or the share is not between

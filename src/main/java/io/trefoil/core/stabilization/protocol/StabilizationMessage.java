@@ -88,12 +88,15 @@ public sealed interface StabilizationMessage {
   ///   [StoredRegister#copiedIn] returns them for the request's epoch
   /// @param next the key after which the next page begins; empty if this is the last page
   /// @param floor the source's floor for the partition
+  /// @param isIdle whether the source has no clients. The asker cannot tell, because reads avoid a
+  ///   new node
   record Page(
       long number,
       Optional<Key> after,
       List<StoredRegister> entries,
       Optional<Key> next,
-      Ballot floor)
+      Ballot floor,
+      boolean isIdle)
       implements StabilizationMessage {}
 
   /// Refuses a request: the source is in another epoch of the partition, does not vote for it, has

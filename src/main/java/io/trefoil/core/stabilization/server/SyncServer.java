@@ -257,7 +257,11 @@ public final class SyncServer {
           var entries = registers.stream().map(stored -> stored.copiedIn(fetch.epoch())).toList();
           Optional<Key> next = last ? Optional.empty() : PartitionScanner.lastKey(registers);
           Ballot floor = local.floor(partition);
-          answer(question, new Page(fetch.number(), fetch.after(), entries, next, floor), later);
+          boolean isIdle = !pacer.hasClients(later.now());
+          answer(
+              question,
+              new Page(fetch.number(), fetch.after(), entries, next, floor, isIdle),
+              later);
         },
         turn);
   }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trefoil.cli.backup.proto.BackupProto.Entry;
-import io.trefoil.cli.backup.proto.BackupProto.Head;
 import io.trefoil.core.model.Key;
+import io.trefoil.service.proto.BackupProto.Entry;
+import io.trefoil.service.proto.BackupProto.Head;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

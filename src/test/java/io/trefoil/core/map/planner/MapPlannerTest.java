@@ -315,13 +315,23 @@ final class MapPlannerTest {
   }
 
   @Test
-  void soManyMoveAtOnceAndTheMostUrgentFirst() {
+  void soManyMoveAtOnce() {
+    policy = moves(2);
+    found(5);
+    there(member(6));
+    step();
+    assertEquals(2, moving().size());
+  }
+
+  @Test
+  void allThatHaveLostAVoterMoveAtOnceAndTheOthersWait() {
     policy = moves(2);
     found(5);
     dead(2, LONG);
     there(member(6));
     step();
-    assertEquals(2, moving().size());
+    assertEquals(
+        map.replicaSets().stream().filter(set -> set.contains(id(2))).count(), moving().size());
     assertTrue(moving().stream().allMatch(p -> map.replicaSet(p).old().contains(id(2))));
   }
 
