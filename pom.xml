@@ -393,6 +393,11 @@
       <artifactId>commons-codec</artifactId>
       <version>${commons-codec.version}</version>
     </dependency>
+    <!-- Its UnicodeReader decodes the text files of users (TextFile). Quarkus needs the library anyway. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -37,7 +37,7 @@ public final class FileErrors {
       case NoSuchFileException _ -> "it does not exist";
       case AccessDeniedException _ -> "access denied";
       case FileAlreadyExistsException _, NotDirectoryException _ -> "a file has this name";
-      case CharacterCodingException _ -> "it is not UTF-8";
+      case CharacterCodingException _ -> "it is not text in UTF-8; save it as UTF-8";
       case FileSystemException other when other.getReason() != null -> other.getReason();
       default -> e.getMessage() == null ? e.toString() : e.getMessage();
     };

@@ -4,6 +4,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.files.TextFile;
 import io.trefoil.runtime.access.NodeCertificate;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
@@ -151,7 +152,7 @@ final class ClusterFolder {
     Files.createDirectory(folder.resolve(SETTINGS).getParent(), OwnerOnly.FOLDER);
     write(
         folder.resolve(SETTINGS),
-        Files.readString(path.resolve(COMMON)).strip() + "\n\n# This node.\n" + node.settings());
+        TextFile.read(path.resolve(COMMON)).strip() + "\n\n# This node.\n" + node.settings());
     write(
         folder.resolve(CLIENT),
         """
@@ -199,7 +200,7 @@ final class ClusterFolder {
 
   /// Changes the text of a file, and tells whether that made a difference.
   static boolean edit(Path file, UnaryOperator<String> change) throws IOException {
-    String before = Files.readString(file);
+    String before = TextFile.read(file);
     String after = change.apply(before);
     if (after.equals(before)) {
       return false;
@@ -215,7 +216,7 @@ final class ClusterFolder {
 
   private List<String> sharedNames() throws IOException {
     Path file = path.resolve(SHARED_NAMES);
-    String text = Files.exists(file) ? Files.readString(file) : "";
+    String text = Files.exists(file) ? TextFile.read(file) : "";
     return checked(text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
   }
 
@@ -242,7 +243,7 @@ final class ClusterFolder {
 
   /// When a node's certificate expires.
   Instant endOf(ClusterNode node) throws IOException {
-    return NodeCertificate.read(Files.readString(nodeFolder(node).resolve(CERTIFICATE))).end();
+    return NodeCertificate.read(TextFile.read(nodeFolder(node).resolve(CERTIFICATE))).end();
   }
 
   /// The folder to copy to a machine.
@@ -282,7 +283,7 @@ final class ClusterFolder {
 
   private static Properties settingsIn(Path file) throws IOException {
     var settings = new Properties();
-    settings.load(new StringReader(Files.readString(file)));
+    settings.load(new StringReader(TextFile.read(file)));
     return settings;
   }
 
@@ -294,8 +295,7 @@ final class ClusterFolder {
     Path file = path.resolve(AUTHORITY);
     try {
       var own =
-          NodeCertificate.read(
-              Files.readString(file) + Files.readString(path.resolve(AUTHORITY_KEY)));
+          NodeCertificate.read(TextFile.read(file) + TextFile.read(path.resolve(AUTHORITY_KEY)));
       if (!own.hasOwnKey()) {
         throw new IllegalArgumentException("the key does not belong to the certificate");
       }

@@ -10,11 +10,11 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.files.TextFile;
 import io.trefoil.runtime.settings.ProgramName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -215,7 +215,7 @@ public final class InitCommand extends ResultCommand {
       if (Files.notExists(file)) {
         Files.createFile(file, OwnerOnly.FILE);
       }
-      Files.writeString(file, lines, StandardOpenOption.APPEND);
+      TextFile.append(file, lines);
     } catch (IOException error) {
       console.message(
           "the context was not written: %s. Add these lines to %s:%s"

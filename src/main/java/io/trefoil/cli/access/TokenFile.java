@@ -3,6 +3,7 @@ package io.trefoil.cli.access;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.Grant;
 import io.trefoil.runtime.access.TokenTable;
@@ -11,7 +12,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -45,7 +45,7 @@ record TokenFile(Path path) {
     // Somebody may have edited the file and left its last line without an end.
     String end = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
     try {
-      Files.writeString(path, end + line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      TextFile.append(path, end + line);
     } catch (IOException error) {
       throw unwritable(error);
     }
@@ -84,7 +84,7 @@ record TokenFile(Path path) {
 
   private String text() {
     try {
-      return Files.readString(path);
+      return TextFile.read(path);
     } catch (IOException error) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(path, error));
     }

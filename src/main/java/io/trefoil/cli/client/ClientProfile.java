@@ -4,8 +4,9 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -104,8 +105,8 @@ public final class ClientProfile {
   }
 
   private void read() {
-    try (Reader reader = Files.newBufferedReader(file)) {
-      lines.load(reader);
+    try {
+      lines.load(new StringReader(TextFile.read(file)));
     } catch (IOException | IllegalArgumentException error) {
       throw wrong(
           "cannot be read: "

@@ -2,9 +2,8 @@ package io.trefoil.cli.client;
 
 import io.trefoil.client.http.Credentials;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +47,7 @@ final class HeaderFile {
 
   private static List<String> lines(Path file) {
     try {
-      return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+      return TextFile.read(file).lines().toList();
     } catch (IOException e) {
       throw new IllegalArgumentException(FileErrors.message(file, e), e);
     }

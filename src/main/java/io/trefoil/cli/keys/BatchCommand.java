@@ -19,10 +19,11 @@ import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyResult;
 import io.trefoil.client.http.Transport;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,9 +81,8 @@ public final class BatchCommand extends Subcommand {
     OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
 
     try (Trefoil client = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds));
-        BufferedReader lines =
-            new BufferedReader(new InputStreamReader(open(), StandardCharsets.ISO_8859_1))) {
-      setExitCode(run(lines, client.unwrap(Transport.class)).code());
+        InputStream in = open()) {
+      setExitCode(run(TextFile.open(in), client.unwrap(Transport.class)).code());
     } catch (IOException e) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(file, e));
     }
@@ -96,37 +96,46 @@ public final class BatchCommand extends Subcommand {
     ExitCode worst = ExitCode.OK;
     List<JsonNode> operations = new ArrayList<>();
     long bytes = 0;
-    boolean isEmpty = true;
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    for (String line = next(lines, operations); line != null; line = next(lines, operations)) {
       if (line.isBlank()) {
         continue;
       }
-      isEmpty = false;
       JsonNode operation = operation(line);
+      int length = line.getBytes(StandardCharsets.UTF_8).length;
       // A request with a key twice could not be repeated in its order.
       // A node refuses a request that is too large as a whole, so a long line is sent alone.
       if (operations.size() == Transport.MAX_OPERATIONS
-          || bytes + line.length() > Transport.MAX_BYTES
+          || bytes + length > Transport.MAX_BYTES
           || operations.stream().anyMatch(each -> each.path("key").equals(operation.get("key")))) {
         worst = worse(worst, send(operations, client));
         operations.clear();
         bytes = 0;
       }
       operations.add(operation);
-      bytes += line.length();
+      bytes += length;
     }
-    if (isEmpty) {
+    if (operations.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE, "there are no operations: the input is empty");
     }
     return worse(worst, send(operations, client));
   }
 
-  /// @param line its bytes, each as one character, so that wrong UTF-8 is noticed
+  /// The next line; null at the end. Bytes that are not text end the input with an outcome of their
+  /// own, because operations before them may have been done.
+  private static String next(BufferedReader lines, List<JsonNode> operations) throws IOException {
+    try {
+      return lines.readLine();
+    } catch (CharacterCodingException e) {
+      operations.add(TextNode.valueOf("The rest was not read: " + FileErrors.reason(e) + "."));
+      return null;
+    }
+  }
+
   /// @return the operation, or a text that says why the line is none
   private static JsonNode operation(String line) {
     try {
-      JsonNode operation = JSON.readTree(line.getBytes(StandardCharsets.ISO_8859_1));
+      JsonNode operation = JSON.readTree(line);
       return operation.isObject() ? operation : TextNode.valueOf(NO_OBJECT);
     } catch (IOException e) {
       boolean isRepeated = String.valueOf(e.getMessage()).startsWith("Duplicate field");

@@ -11,6 +11,7 @@ import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -68,7 +69,7 @@ public final class TransactionCommand extends ResultCommand {
   private List<JsonNode> read() {
     List<JsonNode> operations = new ArrayList<>();
     try (InputStream in = file.equals(Path.of("-")) ? console.in() : Files.newInputStream(file);
-        JsonParser parser = new ObjectMapper().createParser(in)) {
+        JsonParser parser = new ObjectMapper().createParser(TextFile.open(in))) {
       parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       while (parser.nextToken() != null) {
         JsonNode next = parser.readValueAsTree();

@@ -4,9 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class LiveSetting<T> implements Supplier<T> {
       List<String> all = new ArrayList<>();
       for (Path path : paths) {
         try {
-          all.addAll(Files.readAllLines(path));
+          all.addAll(TextFile.read(path).lines().toList());
         } catch (IOException error) {
           throw new InvalidSettingException(
               key, "names " + path + ", which cannot be read: " + FileErrors.reason(error));

@@ -9,6 +9,7 @@ import io.trefoil.runtime.access.Need;
 import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,6 +48,19 @@ class TokenCommandTest {
     assertEquals(0, captured.run("token", "revoke", "shop", "--file=" + file), captured.err());
 
     assertEquals(List.of(), valid(first, second));
+  }
+
+  @Test
+  void aFileInUtf16TakesAndLosesTokens() throws IOException {
+    String shop = make("shop", "--role", "writer");
+    Path file = folder.resolve("tokens");
+    Files.writeString(file, "\uFEFF" + Files.readString(file), StandardCharsets.UTF_16LE);
+
+    String admin = make("admin", "--role", "operator");
+    assertEquals(List.of(shop, admin), valid(shop, admin));
+
+    assertEquals(0, captured.run("token", "revoke", "shop", "--file=" + file), captured.err());
+    assertEquals(List.of(admin), valid(shop, admin));
   }
 
   @Test

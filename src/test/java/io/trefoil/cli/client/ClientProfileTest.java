@@ -98,7 +98,8 @@ class ClientProfileTest {
     Path file = Files.write(folder.resolve("config"), new byte[] {(byte) 0xe9});
     var wrong =
         assertThrows(CommandFailedException.class, () -> profile(Map.of(), Optional.empty()));
-    assertEquals(file + " cannot be read: it is not UTF-8", wrong.getMessage());
+    assertEquals(
+        file + " cannot be read: it is not text in UTF-8; save it as UTF-8", wrong.getMessage());
   }
 
   @Test

@@ -82,7 +82,8 @@ public final class Credentials {
     try {
       String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
       if (!TOKEN.matcher(text).matches()) {
-        throw new IllegalArgumentException(file + " must have one line, with a token");
+        throw new IllegalArgumentException(
+            file + " must have one line, with a token; save it as UTF-8 without a byte order mark");
       }
       return text;
     } catch (IOException e) {
