@@ -13,6 +13,7 @@ import io.trefoil.processes.cluster.SingleNode;
 import io.trefoil.runtime.view.Release;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +73,17 @@ class PackagedIT {
     runIn("cd '" + folder + "'; exec \"$@\"", "serve", "--http-port=0", "--data=/dev/null/none");
     assertTrue(
         Pattern.compile("Memory: 700 MiB: .* store \\d+\n").matcher(out()).find(), out() + err());
+  }
+
+  /// The second value is wrong, so that the node stops once it has read the file.
+  @Test
+  void theSettingsMayBeInUtf16AndAWrongValueIsNamedWithItsLine() throws Exception {
+    Path file = Files.createDirectory(folder.resolve("config")).resolve("application.properties");
+    Files.writeString(
+        file, "trefoil.memory=700M\r\ntrefoil.cluster.await-restore=ture", StandardCharsets.UTF_16);
+    assertEquals(1, runIn("cd '" + folder + "'; exec \"$@\"", "serve", "--http-port=0"));
+    assertTrue(
+        err().contains("await-restore is \"ture\": it must be true or false (line 2"), err());
   }
 
   @Test

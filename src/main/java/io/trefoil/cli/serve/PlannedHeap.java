@@ -6,6 +6,7 @@ import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.PropertiesLocationConfigSourceFactory;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.trefoil.runtime.settings.MemoryPlan;
+import io.trefoil.runtime.settings.SettingsSource;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,9 @@ final class PlannedHeap {
     sources.withSources(new PropertiesLocationConfigSourceFactory());
     try {
       return MemoryPlan.wanted(
-          sources.withCustomizers(new QuarkusConfigBuilderCustomizer()).build());
+          sources
+              .withCustomizers(new QuarkusConfigBuilderCustomizer(), new SettingsSource())
+              .build());
     } catch (IllegalArgumentException | NoSuchElementException wrong) {
       throw new ConfigurationException(wrong.getMessage());
     }

@@ -10,7 +10,9 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.ProcessExit;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.runtime.host.NodeLauncher;
+import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.SeedResolver;
+import io.trefoil.runtime.settings.SettingsSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,9 +144,13 @@ public final class ServeCommand extends ResultCommand {
     }
     settings.forEach(System::setProperty);
     try {
+      SettingsSource.check();
       PlannedHeap.ensure();
-    } catch (ConfigurationException wrong) {
+    } catch (InvalidSettingException wrong) {
       throw new CommandFailedException(ExitCode.REFUSED, wrong.getMessage());
+    } catch (ConfigurationException wrong) {
+      throw new CommandFailedException(
+          ExitCode.REFUSED, SettingsSource.withLine(wrong.getMessage()));
     }
     SeedResolver.disableJavaCache();
     if (stopWith != null) {

@@ -7,6 +7,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.runtime.settings.InvalidSettingException;
+import io.trefoil.runtime.settings.SettingsSource;
 import java.net.BindException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class StartFailure {
   ///
   /// @param json whether to print it to standard output as JSON, too
   static void print(Console console, Throwable thrown, boolean json) {
-    List<String> messages = messages(thrown);
+    List<String> messages = messages(thrown).stream().map(SettingsSource::withLine).toList();
     if (json) {
       String detail = messages.isEmpty() ? DEFECT : String.join("\n", messages);
       console.json(new CommandFailedException(ExitCode.REFUSED, detail).json());

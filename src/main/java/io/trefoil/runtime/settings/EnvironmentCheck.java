@@ -1,8 +1,10 @@
 package io.trefoil.runtime.settings;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -69,14 +71,15 @@ public final class EnvironmentCheck {
         || name.endsWith("_PORT") && SERVICE_ADDRESS.matcher(value).matches();
   }
 
-  /// The setting with the most similar name, if one is similar.
   private static String suggestion(String name) {
+    return nearest(name).map(known -> "; the nearest one is " + known.variable()).orElse("");
+  }
+
+  /// The setting whose variable has the most similar name, if one is similar.
+  static Optional<Setting> nearest(String name) {
     return Setting.ALL.stream()
-        .map(Setting::variable)
-        .filter(known -> distance(known, name) <= 2)
-        .min((a, b) -> Integer.compare(distance(a, name), distance(b, name)))
-        .map(known -> "; the nearest one is " + known)
-        .orElse("");
+        .filter(known -> distance(known.variable(), name) <= 2)
+        .min(Comparator.comparingInt(known -> distance(known.variable(), name)));
   }
 
   /// How many characters must be inserted, deleted or replaced to make one text of the other.

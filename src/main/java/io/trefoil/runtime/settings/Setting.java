@@ -24,6 +24,11 @@ record Setting(String key, boolean isDuration, String min, String max) {
 
   /// Its name as an environment variable.
   String variable() {
+    return variableOf(key);
+  }
+
+  /// The environment variable for any name.
+  static String variableOf(String key) {
     return StringUtil.replaceNonAlphanumericByUnderscores(key).toUpperCase(Locale.ROOT);
   }
 
