@@ -156,6 +156,31 @@ class ObjectStorageIT {
         .assertIs(1, "no credentials were found");
   }
 
+  /// With a host name, the SDK would take the bucket for a part of that name.
+  @Test
+  void aProfileMayNameTheServerButNotASingleSignOn() throws Exception {
+    String profiles =
+        """
+        [default]
+        region = us-east-1
+        endpoint_url = http://localhost:%d
+        [profile work]
+        sso_account_id = 123456789012
+        sso_role_name = backup
+        sso_region = us-east-1
+        sso_start_url = http://127.0.0.1:1
+        """
+            .formatted(port);
+    String config = "AWS_CONFIG_FILE=" + Files.writeString(folder.resolve("profiles"), profiles);
+    run(
+            config + "; unset AWS_PROFILE AWS_ENDPOINT_URL AWS_ENDPOINT_URL_S3",
+            "backup",
+            "s3://vault/p")
+        .assertIs(0, "saved 20 records");
+    run(config + " AWS_PROFILE=work AWS_SECRET_ACCESS_KEY=", "backup", "s3://vault/x")
+        .assertIs(1, "the AWS SDK says: To use Sso");
+  }
+
   /// The SDK loads the classes for a role by their names, which a native executable must know.
   @Test
   void aRoleIsAskedForAtTheTokenService() throws Exception {

@@ -24,7 +24,7 @@ public interface BackupTarget extends AutoCloseable {
   static BackupTarget of(String address, Duration timeout) throws IOException {
     Matcher s3 = Pattern.compile("s3://([^/]+)/*(.*?)/*").matcher(address);
     if (s3.matches()) {
-      return new S3Target(s3.group(1), s3.group(2), timeout);
+      return new S3Target(s3.group(1), s3.group(2), timeout, System.getenv());
     }
     if (address.isEmpty() || address.matches("(?i)s3:.*|[a-z][a-z0-9+.-]*:/.*")) {
       throw new CommandFailedException(

@@ -4,6 +4,7 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -136,22 +138,23 @@ public record Backups(BackupTarget target) {
   ///
   /// @param descent that of the cluster
   public BackupHistory historyOfNext(List<String> descent) throws IOException {
-    Instant last =
-        new TreeSet<>(target.list(""))
-            .reversed().stream()
-                .limit(HISTORIES)
-                .map(this::orderOf)
-                .max(Comparator.naturalOrder())
-                .orElse(Instant.EPOCH);
+    Instant last = Instant.EPOCH;
+    for (String name :
+        new TreeSet<>(target.list("")).reversed().stream().limit(HISTORIES).toList()) {
+      last = Collections.max(List.of(last, orderOf(name)));
+    }
     return new BackupHistory(last.plusMillis(1), descent);
   }
 
   /// The order of a folder, as far as it can be told without its manifest. A folder that is damaged
-  /// or archived must not prevent new backups.
-  private Instant orderOf(String name) {
+  /// or archived must not prevent new backups. A timeout does, because each further folder would
+  /// wait as long.
+  private Instant orderOf(String name) throws InterruptedIOException {
     try {
       Optional<BackupHistory> history = BackupHistory.in(target, name + "/");
       return history.isPresent() ? history.get().order() : timeIn(name);
+    } catch (InterruptedIOException timeout) {
+      throw timeout;
     } catch (IOException _) {
       return timeIn(name);
     }
@@ -174,7 +177,10 @@ public record Backups(BackupTarget target) {
         return Optional.of(Finished.of(name, manifest.get(), BackupHistory.in(target, name + "/")));
       }
       folder = new Unfinished(name, orderOf(name));
-    } catch (DamagedBackupException | NewerFormatException | AccessDeniedException e) {
+    } catch (DamagedBackupException
+        | NewerFormatException
+        | AccessDeniedException
+        | ArchivedException e) {
       folder = new Unreadable(name, FileErrors.message(e), orderOf(name));
     }
     return Optional.of(folder).filter(_ -> NAME.matcher(name).matches());

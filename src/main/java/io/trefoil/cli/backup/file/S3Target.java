@@ -1,20 +1,25 @@
 package io.trefoil.cli.backup.file;
 
+import io.trefoil.client.http.Tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
 import org.apache.commons.codec.digest.DigestUtils;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
@@ -22,9 +27,16 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -32,61 +44,109 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /// server, the region and the credentials in its usual variables and files.
 final class S3Target implements BackupTarget {
 
-  /// With the SDK's pauses, these attempts bridge about ten seconds without a server.
-  private static final int ATTEMPTS = 8;
+  /// The pauses between attempts double up to this time. Only the timeout ends the attempts.
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
+
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+
+  /// Why this thread's request was last retried. The SDK's exception for a timeout does not tell.
+  private static final ThreadLocal<RuntimeException> RETRIED = new ThreadLocal<>();
 
   /// Finds one provider's reason in the SDK's list of all that it has tried.
   private static final String WEB_IDENTITY_FAILURE =
       "(?s).*WebIdentityTokenFileCredentialsProvider\\(\\): (.*?), ProfileCredentialsProvider.*";
 
+  private static final String PROFILE_FAILURE =
+      "(?s).*\\): (.*?)(: ProfileFile\\(.*)?, ContainerCredentialsProvider\\(\\): .*";
+
   private final String bucket;
   private final String path;
   private final Duration timeout;
+  private final Map<String, String> environment;
 
-  /// The address of a server other than Amazon's.
-  private final Optional<String> server =
-      variable("AWS_ENDPOINT_URL_S3").or(() -> variable("AWS_ENDPOINT_URL"));
+  /// The address of a server other than Amazon's, if a variable names one.
+  private final Optional<String> server;
 
   private final S3Client client;
 
   /// @param path without a slash at either end; empty for the whole bucket
-  S3Target(String bucket, String path, Duration timeout) throws IOException {
+  S3Target(String bucket, String path, Duration timeout, Map<String, String> environment)
+      throws IOException {
     this.bucket = bucket;
     this.path = path.isEmpty() ? "" : path + "/";
     this.timeout = timeout;
+    this.environment = environment;
+    this.server = variable("AWS_ENDPOINT_URL_S3").or(() -> variable("AWS_ENDPOINT_URL"));
     this.client = call("", this::connect);
   }
 
-  private static Optional<String> variable(String name) {
-    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
+  private Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
   }
 
   /// Many other servers know neither Amazon's newer checksums, nor chunked uploads, nor buckets as
   /// host names. Most of them ignore the region.
   private S3Client connect() {
+    var http = UrlConnectionHttpClient.builder();
+    variable("AWS_CA_BUNDLE")
+        .map(S3Target::trust)
+        .ifPresent(trust -> http.tlsTrustManagersProvider(trust::getTrustManagers));
+    S3EndpointProvider usual = S3EndpointProvider.defaultProvider();
+    RetryStrategy retries =
+        DefaultRetryStrategy.standardStrategyBuilder()
+            .useClientDefaults(false)
+            .circuitBreakerEnabled(false)
+            .maxAttempts(Integer.MAX_VALUE)
+            .backoffStrategy(BackoffStrategy.exponentialDelay(FIRST_PAUSE, MAX_PAUSE))
+            .retryOnException(S3Target::isWorthRetrying)
+            .build();
     S3ClientBuilder builder =
         S3Client.builder()
-            .httpClientBuilder(UrlConnectionHttpClient.builder())
+            .httpClientBuilder(http)
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-            .forcePathStyle(server.isPresent())
-            .overrideConfiguration(
-                calls ->
-                    calls
-                        .apiCallTimeout(timeout)
-                        .retryStrategy(
-                            AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                .maxAttempts(ATTEMPTS)
-                                .build()));
+            .endpointProvider(
+                given ->
+                    usual.resolveEndpoint(
+                        given.toBuilder().forcePathStyle(given.endpoint() != null).build()))
+            .crossRegionAccessEnabled(true)
+            .overrideConfiguration(calls -> calls.apiCallTimeout(timeout).retryStrategy(retries));
     if (server.isPresent()) {
       builder.region(
           variable("AWS_REGION")
               .or(() -> variable("AWS_DEFAULT_REGION"))
               .map(Region::of)
-              .orElse(Region.US_EAST_1));
+              .orElseGet(
+                  new AwsRegionProviderChain(new AwsProfileRegionProvider(), () -> Region.US_EAST_1)
+                      ::getRegion));
     }
     return builder.build();
+  }
+
+  private static TrustManagerFactory trust(String authorities) {
+    try {
+      return Tls.trust(Optional.of(Path.of(authorities)));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("AWS_CA_BUNDLE is wrong: " + e.getMessage(), e);
+    }
+  }
+
+  /// The SDK's own conditions would also retry a certificate that is not trusted, until the
+  /// timeout.
+  private static boolean isWorthRetrying(Throwable failure) {
+    RETRIED.set(failure instanceof RuntimeException known ? known : null);
+    return failure instanceof AwsServiceException refusal
+        ? List.of(408, 500, 502, 503, 504).contains(refusal.statusCode())
+            || refusal.isThrottlingException()
+            || refusal.isClockSkewException()
+            || "RequestTimeout".equals(refusal.awsErrorDetails().errorCode())
+        : comesFrom(IOException.class, failure) && !comesFrom(CertificateException.class, failure);
+  }
+
+  private static boolean comesFrom(Class<?> kind, Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(kind::isInstance);
   }
 
   @Override
@@ -137,9 +197,16 @@ final class S3Target implements BackupTarget {
                 .toList());
   }
 
+  /// For an object that does not exist, Amazon answers 204, and Google 404.
   @Override
   public void delete(String name) throws IOException {
-    call(name, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path + name)));
+    try {
+      call(name, () -> client.deleteObject(delete -> delete.bucket(bucket).key(path + name)));
+    } catch (IOException e) {
+      if (!(e.getCause() instanceof AwsServiceException refusal && refusal.statusCode() == 404)) {
+        throw e;
+      }
+    }
   }
 
   @Override
@@ -155,9 +222,15 @@ final class S3Target implements BackupTarget {
   private <T> T call(String name, Supplier<T> request) throws IOException {
     try {
       return request.get();
+    } catch (InvalidObjectStateException e) {
+      throw new ArchivedException(address(name), e);
     } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {
-      throw new IOException(
-          address(name) + server.map(" at "::concat).orElse("") + ": " + cause(e), e);
+      String message = address(name) + server.map(" at "::concat).orElse("") + ": " + cause(e);
+      throw e instanceof ApiCallTimeoutException
+          ? new InterruptedIOException(message)
+          : new IOException(message, e);
+    } finally {
+      RETRIED.remove();
     }
   }
 
@@ -165,7 +238,11 @@ final class S3Target implements BackupTarget {
     String message = String.valueOf(failure.getMessage());
     return switch (failure) {
       case ApiCallTimeoutException _ ->
-          "the server did not answer within %d s (--retry-timeout)".formatted(timeout.toSeconds());
+          "the server did not answer within %d s (--retry-timeout)".formatted(timeout.toSeconds())
+              + Optional.ofNullable(RETRIED.get())
+                  .filter(last -> !(last instanceof ApiCallTimeoutException))
+                  .map(last -> "; at the last attempt, " + cause(last))
+                  .orElse("");
       case AwsServiceException refusal -> cause(refusal);
       case SdkException _ when message.startsWith("Unable to load credentials") ->
           variable("AWS_ROLE_ARN")
@@ -174,7 +251,11 @@ final class S3Target implements BackupTarget {
                       "the role %s cannot be assumed: %s"
                           .formatted(role, message.replaceFirst(WEB_IDENTITY_FAILURE, "$1")))
               .orElse(
-                  "no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS profile or role");
+                  "no credentials were found; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use an AWS profile or role."
+                      + " About the profile, the AWS SDK says: "
+                      + message.replaceFirst(PROFILE_FAILURE, "$1"));
+      case SdkException _ when message.contains("PKIX path building") ->
+          "the server's certificate is from an unknown authority; set AWS_CA_BUNDLE to a PEM file with the authority's certificate";
       case SdkException _ when message.startsWith("Unable to load region") ->
           "no region was found; set AWS_REGION, or AWS_ENDPOINT_URL_S3 for a server other than Amazon's";
       case SdkException _ when failure.getCause() instanceof IOException cause ->
