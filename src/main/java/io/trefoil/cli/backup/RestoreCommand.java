@@ -17,6 +17,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.cli.load.ConflictPolicy;
 import io.trefoil.cli.load.LoadReport;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;

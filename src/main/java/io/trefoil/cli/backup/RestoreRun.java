@@ -11,6 +11,7 @@ import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.cli.load.ConflictPolicy;
 import io.trefoil.cli.load.LoadReport;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordPipeline;

@@ -3,16 +3,23 @@ package io.trefoil.cli.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.core.model.Key;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /// How the rows of CSV, or JSON documents, become records.
 ///
 /// @param field the column or field that has the key. Dots lead into nested objects
-/// @param prefix stands before each key
-/// @param separator stands between the columns of CSV
-public record DocumentLayout(String field, String prefix, char separator) {
+/// @param separator stands between the columns of CSV; empty to take it from the header
+/// @param headerLine the line of CSV that has the header; empty if nothing stands above it
+public record DocumentLayout(String field, Optional<Character> separator, OptionalInt headerLine) {
 
   /// For the formats that have keys of their own.
-  public static final DocumentLayout NONE = new DocumentLayout("", "", ',');
+  public static final DocumentLayout NONE = of("");
+
+  /// The layout of a file for which only the key is named.
+  static DocumentLayout of(String field) {
+    return new DocumentLayout(field, Optional.empty(), OptionalInt.empty());
+  }
 
   /// The key of a document.
   ///
@@ -29,7 +36,7 @@ public record DocumentLayout(String field, String prefix, char separator) {
       }
     }
     if (id.isTextual() && !id.asText().isEmpty() || id.isNumber()) {
-      return new Key(prefix + id.asText());
+      return new Key(id.asText());
     }
     throw new IllegalArgumentException(
         id.isMissingNode()

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
-import java.io.FilterInputStream;
+import java.io.FilterReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +16,7 @@ import java.util.Optional;
 abstract sealed class DocumentReader implements RecordSource permits CsvReader, JsonReader {
 
   /// Far more than a value may have. Without a limit, one document could fill the memory.
-  private static final int MAX_DOCUMENT_BYTES = 2 * Value.MAX_BYTES;
+  private static final int MAX_DOCUMENT_CHARS = 2 * Value.MAX_BYTES;
 
   private final DocumentLayout layout;
   private final SeenKeys seen = new SeenKeys();
@@ -26,7 +24,7 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
   /// The line on which the current document begins.
   long number;
 
-  private long documentBytes;
+  private long documentChars;
 
   DocumentReader(DocumentLayout layout) {
     this.layout = layout;
@@ -39,14 +37,12 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
 
   @Override
   public final Optional<RecordLine> next() throws IOException {
-    documentBytes = 0;
+    documentChars = 0;
     try {
       Optional<JsonNode> document = nextDocument();
       return document.isEmpty() ? Optional.empty() : Optional.of(recordOf(document.get()));
     } catch (IllegalArgumentException e) {
       return Optional.of(new RecordLine.Malformed(number, String.valueOf(e.getMessage())));
-    } catch (JsonProcessingException e) {
-      throw new IOException(reasonOf(e), e);
     }
   }
 
@@ -68,19 +64,19 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
             List.of());
   }
 
-  /// The stream for [#nextDocument], which fails when one document is too large.
-  final InputStream limited(InputStream file) {
-    return new FilterInputStream(file) {
+  /// The text for [#nextDocument], which fails when one document is too large.
+  final Reader limited(Reader file) {
+    return new FilterReader(file) {
       @Override
-      public int read(byte[] bytes, int offset, int length) throws IOException {
-        if (documentBytes > MAX_DOCUMENT_BYTES) {
+      public int read(char[] text, int offset, int length) throws IOException {
+        if (documentChars > MAX_DOCUMENT_CHARS) {
           throw new IOException(
               ("a row or document has more than %d MiB. In CSV, a closing quote may be missing. For an"
                       + " array inside a document, use jq -c '.FIELD[]' FILE | trefoil load -")
-                  .formatted(MAX_DOCUMENT_BYTES >> 20));
+                  .formatted(MAX_DOCUMENT_CHARS >> 20));
         }
-        int count = super.read(bytes, offset, length);
-        documentBytes += count;
+        int count = super.read(text, offset, length);
+        documentChars += count;
         return count;
       }
     };
@@ -91,17 +87,6 @@ abstract sealed class DocumentReader implements RecordSource permits CsvReader, 
     return error
         .getOriginalMessage()
         .replaceFirst("(?s)(: enable `| \\((start marker|for \\w+ starting) at).*", "");
-  }
-
-  /// Decodes text that was read as Latin-1, a character for each byte. That way a byte that is not
-  /// UTF-8 spoils only its own document.
-  static String utf8(String bytes) {
-    try {
-      var encoded = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
-      return StandardCharsets.UTF_8.newDecoder().decode(encoded).toString();
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("the text is not UTF-8; iconv converts the file", e);
-    }
   }
 
   @Override

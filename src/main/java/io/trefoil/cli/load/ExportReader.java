@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class ExportReader implements RecordSource {
   /// Reads the beginning of a file.
   ///
   /// @throws IOException if the file does not have this format
-  public ExportReader(InputStream file, FileFormat format) throws IOException {
+  public ExportReader(Reader file, FileFormat format) throws IOException {
     this.format = format;
     this.parser =
         new ObjectMapper().createParser(file).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);

@@ -11,9 +11,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,7 +26,7 @@ abstract sealed class JsonReader extends DocumentReader {
           .build();
 
   /// The beginning of an array, or of an indented document.
-  private static final Pattern NOT_IN_LINES = Pattern.compile("\\s*(\\[|\\{\\s*\\n)");
+  private static final Pattern NOT_IN_LINES = Pattern.compile("\\s*(\\[|\\{\\s*[\\r\\n])");
 
   private JsonReader(DocumentLayout layout) {
     super(layout);
@@ -36,12 +34,14 @@ abstract sealed class JsonReader extends DocumentReader {
 
   /// @param head the beginning of the file, which `in` still has
   /// @throws IOException if the file does not begin like JSON
-  static JsonReader of(InputStream in, String head, DocumentLayout layout) throws IOException {
+  static JsonReader of(Reader in, String head, DocumentLayout layout) throws IOException {
     if (NOT_IN_LINES.matcher(head).lookingAt()) {
       return new Whole(in, layout);
     }
     if (!head.stripLeading().startsWith("{")) {
-      throw new IOException("the file does not begin like JSON; for CSV, use --format csv");
+      throw new IOException(
+          "line %d does not begin like JSON; for CSV, use --format csv"
+              .formatted(1 + head.lines().takeWhile(String::isBlank).count()));
     }
     return new Lines(in, layout);
   }
@@ -50,9 +50,9 @@ abstract sealed class JsonReader extends DocumentReader {
   private static final class Lines extends JsonReader {
     private final BufferedReader lines;
 
-    Lines(InputStream in, DocumentLayout layout) {
+    Lines(Reader in, DocumentLayout layout) {
       super(layout);
-      lines = new BufferedReader(new InputStreamReader(limited(in), StandardCharsets.ISO_8859_1));
+      lines = new BufferedReader(limited(in));
     }
 
     @Override
@@ -66,7 +66,8 @@ abstract sealed class JsonReader extends DocumentReader {
         return line == null
             ? Optional.empty()
             : Optional.of(
-                JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(utf8(line)));
+                JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(TsvReader.withoutMark(line)));
       } catch (JsonProcessingException e) {
         throw new IllegalArgumentException("the line is not JSON: " + reasonOf(e), e);
       }
@@ -83,7 +84,7 @@ abstract sealed class JsonReader extends DocumentReader {
   private static final class Whole extends JsonReader {
     private final JsonParser parser;
 
-    Whole(InputStream in, DocumentLayout layout) throws IOException {
+    Whole(Reader in, DocumentLayout layout) throws IOException {
       super(layout);
       parser = JSON.createParser(limited(in));
     }
@@ -93,13 +94,19 @@ abstract sealed class JsonReader extends DocumentReader {
     @Override
     Optional<JsonNode> nextDocument() throws IOException {
       number++;
-      JsonToken token;
-      do {
-        token = parser.nextToken();
-      } while (token == JsonToken.END_ARRAY
-          || token == JsonToken.START_ARRAY && parser.getParsingContext().getParent().inRoot());
-      number = Math.max(number, parser.currentTokenLocation().getLineNr());
-      return token == null ? Optional.empty() : Optional.of(JSON.readTree(parser));
+      try {
+        JsonToken token;
+        do {
+          token = parser.nextToken();
+        } while (token == JsonToken.END_ARRAY
+            || token == JsonToken.START_ARRAY && parser.getParsingContext().getParent().inRoot());
+        number = Math.max(number, parser.currentTokenLocation().getLineNr());
+        return token == null ? Optional.empty() : Optional.of(JSON.readTree(parser));
+      } catch (JsonProcessingException e) {
+        throw new IOException(
+            "line %d is not JSON: %s".formatted(parser.currentLocation().getLineNr(), reasonOf(e)),
+            e);
+      }
     }
 
     @Override

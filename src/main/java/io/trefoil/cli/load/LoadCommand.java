@@ -11,10 +11,8 @@ import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.load.redis.RedisAddress;
-import io.trefoil.cli.load.redis.RedisContents;
 import io.trefoil.cli.load.redis.RedisExport;
 import io.trefoil.client.Trefoil;
-import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Throttle;
@@ -22,6 +20,7 @@ import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.files.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,12 +32,14 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Parameters;
       "  trefoil load cities.csv --format csv --key id --prefix cities/",
       "  generate | trefoil load - --verify",
       "  trefoil load redis://old-host:6379 --verify",
+      "  trefoil load redis://old-host:6379 --prefix cache/ --existing refuse --dry-run",
       "  consul kv export | trefoil load - --format consul"
     })
 public final class LoadCommand extends ResultCommand {
@@ -78,35 +80,27 @@ public final class LoadCommand extends ResultCommand {
               + " redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] for a Redis or Valkey.")
   private Path file;
 
-  @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      defaultValue = "tsv",
-      description =
-          "What the file looks like: ${COMPLETION-CANDIDATES}. 'csv' has a header. 'json' is one document in each line, or an array of them. 'consul' is the output of 'consul kv"
-              + " export', 'etcd' that of 'etcdctl get --prefix \"\" -w json'. Default:"
-              + " ${DEFAULT-VALUE}.")
-  private FileFormat format;
-
-  @Option(
-      names = "--key",
-      paramLabel = "NAME",
-      description =
-          "For csv and json: the column or field that is the key, such as id or owner.id. The whole"
-              + " row or document becomes the value, as JSON.")
-  private String keyField;
+  @Mixin private FormatOptions form;
 
   @Option(
       names = "--prefix",
       paramLabel = "TEXT",
-      description = "For csv and json: what stands before each key, such as cities/.")
+      description = "What stands before each key, such as cities/.")
   private String prefix;
 
   @Option(
-      names = "--separator",
-      paramLabel = "CHARACTER",
-      description = "For csv: what stands between columns, such as ';' or tab. Default: a comma.")
-  private String separator;
+      names = "--existing",
+      paramLabel = "POLICY",
+      defaultValue = "overwrite",
+      description =
+          "What to do with a key that already has a value: ${COMPLETION-CANDIDATES}. With 'refuse',"
+              + " nothing is written if a key has a different value. Default: ${DEFAULT-VALUE}.")
+  private ConflictPolicy conflictPolicy;
+
+  @Option(
+      names = "--dry-run",
+      description = "Write nothing; count the records that would be written, replaced or kept.")
+  private boolean isDryRun;
 
   @Option(
       names = "--clients",
@@ -147,13 +141,6 @@ public final class LoadCommand extends ResultCommand {
   private boolean repeatUnknown;
 
   @Option(
-      names = "--text",
-      description =
-          "The file comes from a spreadsheet or from Windows: drop a byte order mark at its"
-              + " beginning, and a carriage return at the end of each line.")
-  private boolean text;
-
-  @Option(
       names = "--lossy",
       description =
           "Also load records that lose something here, such as a lease of etcd or flags of"
@@ -188,7 +175,9 @@ public final class LoadCommand extends ResultCommand {
   private volatile boolean isStalled;
 
   private final Set<String> warnings = new TreeSet<>();
-  private RedisContents redis = RedisContents.NONE;
+
+  /// What cannot be carried over from a Redis.
+  private List<String> leftOut = List.of();
 
   @Override
   protected void run() throws InterruptedException {
@@ -216,10 +205,16 @@ public final class LoadCommand extends ResultCommand {
         RedisAddress.parse(file.toString(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
     Path copy = temporaryFile();
     try (Writer lines = Files.newBufferedWriter(copy, StandardOpenOption.WRITE)) {
-      redis = RedisExport.run(address, Optional.ofNullable(sourceAuthorities), lines, console);
+      leftOut =
+          RedisExport.run(
+              address,
+              Optional.ofNullable(sourceAuthorities),
+              Objects.toString(prefix, ""),
+              lines,
+              console);
       lines.flush();
       ExitCode code = run(copy, client);
-      return code == ExitCode.OK && !redis.leftOut().isEmpty() ? ExitCode.REFUSED : code;
+      return code == ExitCode.OK && !leftOut.isEmpty() ? ExitCode.REFUSED : code;
     } finally {
       Files.deleteIfExists(copy);
     }
@@ -230,10 +225,10 @@ public final class LoadCommand extends ResultCommand {
       throw new CommandFailedException(
           ExitCode.USAGE, "--source-ca is only for a rediss:// source");
     }
-    if (isRedis() && format != FileFormat.TSV) {
-      throw new CommandFailedException(ExitCode.USAGE, "--format is only for files");
+    form.check(isRedis());
+    if (prefix != null) {
+      OptionCheck.prefix(prefix, "for none, leave --prefix out");
     }
-    var _ = layout();
     if (isSame(acknowledged, file) || isSame(acknowledged, only)) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--acknowledged would replace " + acknowledged + ", which is read");
@@ -253,31 +248,6 @@ public final class LoadCommand extends ResultCommand {
     OptionCheck.atLeast("--clients", clients, 1);
     OptionCheck.between("--batch", batch, 1, 1_000);
     OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
-  }
-
-  private DocumentLayout layout() {
-    if (format.hasDocuments() && keyField == null) {
-      throw new CommandFailedException(
-          ExitCode.USAGE,
-          "--format " + format + " needs --key, the column or field that is the key");
-    }
-    if (!format.hasDocuments() && (keyField != null || prefix != null)) {
-      throw new CommandFailedException(
-          ExitCode.USAGE, "--key and --prefix need --format csv or json");
-    }
-    if (separator != null && (format != FileFormat.CSV || !separator.matches("tab|[\\t -!#-~]"))) {
-      throw new CommandFailedException(
-          ExitCode.USAGE, "--separator needs --format csv, and is one ASCII character or 'tab'");
-    }
-    if (prefix != null) {
-      OptionCheck.prefix(prefix, "for none, leave --prefix out");
-    }
-    return format.hasDocuments()
-        ? new DocumentLayout(
-            keyField,
-            prefix == null ? "" : prefix,
-            separator == null ? ',' : separator.replace("tab", "\t").charAt(0))
-        : DocumentLayout.NONE;
   }
 
   private static boolean isSame(Path written, Path read) {
@@ -334,7 +304,7 @@ public final class LoadCommand extends ResultCommand {
 
   private static Set<String> keysIn(Path list) throws IOException {
     try {
-      return Files.readAllLines(list).stream().map(OneLine::parse).collect(Collectors.toSet());
+      return TextFile.read(list).lines().map(OneLine::parse).collect(Collectors.toSet());
     } catch (IOException e) {
       throw new IOException(FileErrors.message(list, e), e);
     }
@@ -356,22 +326,22 @@ public final class LoadCommand extends ResultCommand {
     var settings = new RecordPipeline.Settings(throttle, transport::proposerOf, selected, lossy);
     RecordSteps steps = new RecordSteps(transport, throttle, repeatUnknown);
     Map<String, LoadReport> reports = new LinkedHashMap<>();
-    if (!verifyOnly) {
-      RecordStep step = steps.overwriting(Optional.ofNullable(ttl));
+    Optional<LoadReport> plan = verifyOnly ? Optional.empty() : plan(steps, records, settings);
+    plan.ifPresent(report -> reports.put("planned", report));
+    if (!verifyOnly && plan.isEmpty()) {
+      Optional<String> time = Optional.ofNullable(ttl);
+      RecordStep step =
+          conflictPolicy == ConflictPolicy.OVERWRITE ? steps.replacing(time) : steps.creating(time);
       reports.put("written", write(step, records, settings, openState(client)));
     }
-    if ((verify || verifyOnly) && !isStalled) {
-      Pass verifying =
-          new Pass(
-              "Verifying",
-              steps.comparingWithExpiry(),
-              Optional.empty(),
-              LoadState.unsaved(console));
-      reports.put("equal", run(verifying, records, settings));
+    if ((verify || verifyOnly) && plan.isEmpty() && !isStalled) {
+      reports.put("equal", read("Verifying", steps.comparingWithExpiry(), records, settings));
     }
-    List<String> extra =
-        reports.containsKey("equal") && only == null && !isStalled ? onlyIn(client) : List.of();
-    print(reports, extra);
+    print(reports);
+    if (plan.isPresent()) {
+      console.message(
+          "nothing was written, because of " + (isDryRun ? "--dry-run" : "--existing refuse"));
+    }
     warnings.forEach(warning -> console.message("warning: " + warning));
     ExitCode worst =
         reports.values().stream().map(LoadReport::exitCode).max(naturalOrder()).orElseThrow();
@@ -381,21 +351,29 @@ public final class LoadCommand extends ResultCommand {
           "%d lines of %s are the key of no record, such as '%s'"
               .formatted(unused.size(), only, OneLine.of(unused.iterator().next())));
     }
-    return worst == ExitCode.OK && !extra.isEmpty() ? ExitCode.REFUSED : worst;
+    return worst;
   }
 
-  /// A token that is limited to a prefix can copy a server whose keys all have it, but cannot list
-  /// the rest.
-  private List<String> onlyIn(Trefoil client) {
-    try {
-      return redis.onlyIn(client);
-    } catch (TrefoilException e) {
-      if (e.problem().status() != 403) {
-        throw e;
-      }
-      console.message("warning: keys that only Trefoil has were not looked for. " + e.getMessage());
-      return List.of();
+  /// What a load would do, if it must not take place: in a dry run, or if `--existing refuse` finds
+  /// a key that differs or cannot be compared.
+  private Optional<LoadReport> plan(
+      RecordSteps steps, Path records, RecordPipeline.Settings settings)
+      throws IOException, InterruptedException {
+    if (!isDryRun && conflictPolicy != ConflictPolicy.REFUSE) {
+      return Optional.empty();
     }
+    LoadReport plan = read("Comparing", steps.planning(conflictPolicy), records, settings);
+    boolean mayDiffer =
+        Stream.of(RecordOutcome.DIFFERENT, RecordOutcome.NONE, RecordOutcome.UNKNOWN)
+            .anyMatch(outcome -> plan.count(outcome) > 0);
+    return isDryRun || mayDiffer ? Optional.of(plan) : Optional.empty();
+  }
+
+  private LoadReport read(
+      String task, RecordStep step, Path records, RecordPipeline.Settings settings)
+      throws IOException, InterruptedException {
+    return run(
+        new Pass(task, step, Optional.empty(), LoadState.unsaved(console)), records, settings);
   }
 
   /// A pipe has no place for a state, and need not give the same records again. The state of a file
@@ -405,11 +383,12 @@ public final class LoadCommand extends ResultCommand {
       return LoadState.unsaved(console);
     }
     String options =
-        "format=%s ttl=%s text=%s lossy=%s acknowledged=%s only=%s"
+        "%s prefix=%s existing=%s ttl=%s lossy=%s acknowledged=%s only=%s"
             .formatted(
-                format.hasDocuments() ? format + " " + layout() : format,
+                form.description(),
+                prefix,
+                conflictPolicy,
                 ttl,
-                text,
                 lossy,
                 acknowledged,
                 only == null ? null : LoadState.checksum(only));
@@ -458,8 +437,7 @@ public final class LoadCommand extends ResultCommand {
       throws IOException, InterruptedException {
     LoadReport report;
     try (Progress progress = Progress.ofBytes(console, pass.task(), Files.size(records));
-        RecordSource source =
-            RecordFile.open(records, format, layout(), text, progress::step, warnings::add);
+        RecordSource source = form.open(records, progress::step, warnings::add);
         KeyLog log = KeyLog.open(pass.keyLog(), pass.state().isContinued())) {
       Consumer<RecordResult> listener =
           result -> {
@@ -470,9 +448,10 @@ public final class LoadCommand extends ResultCommand {
       var pipeline =
           new RecordPipeline(
               settings.narrowed(pass.state()::take), pass.step(), progress, listener);
-      pipeline.process(source, () -> isStalled);
+      // The keys of a Redis have their prefix already, behind that of their database.
+      boolean needsPrefix = prefix != null && !isRedis();
+      pipeline.process(needsPrefix ? new PrefixedSource(prefix, source) : source, () -> isStalled);
       report = pipeline.report();
-      report.carriageReturns(source.carriageReturns());
       report.finish();
     }
     if (isStalled) {
@@ -499,17 +478,15 @@ public final class LoadCommand extends ResultCommand {
     return only == null || listed.contains(key.text());
   }
 
-  private void print(Map<String, LoadReport> reports, List<String> extra) {
+  private void print(Map<String, LoadReport> reports) {
     if (isJson()) {
       ObjectNode json = document();
       reports.forEach((participle, report) -> json.set(participle, report.json(participle)));
-      extra.forEach(each -> json.withArray("onlyInTrefoil").add(each));
-      redis.leftOut().forEach(each -> json.withArray("notCopied").add(each));
+      leftOut.forEach(each -> json.withArray("notCopied").add(each));
       console.json(json);
     } else {
       reports.forEach((participle, report) -> report.lines(participle).forEach(console::print));
-      extra.forEach(each -> console.print("only in Trefoil: " + each));
-      redis.leftOut().forEach(each -> console.print("not copied: " + each));
+      leftOut.forEach(each -> console.print("not copied: " + each));
     }
   }
 }

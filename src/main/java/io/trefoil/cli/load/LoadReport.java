@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.cli.console.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +47,10 @@ public final class LoadReport {
   private long empty;
 
   @GuardedBy("this")
-  private long carriageReturns;
+  private long replaced;
+
+  @GuardedBy("this")
+  private final List<String> replacedExamples = new ArrayList<>();
 
   /// Counts one result.
   synchronized void add(RecordResult result) {
@@ -58,17 +60,15 @@ public final class LoadReport {
       micros.recordValue(Math.min(result.micros(), MAX_MICROS));
       entry.lost().forEach(field -> lost.merge(field, 1L, Long::sum));
       empty += entry.value().length == 0 ? 1 : 0;
+      if (result.reason().equals(RecordSteps.REPLACED) && replaced++ < EXAMPLES) {
+        replacedExamples.add(result.example());
+      }
       return;
     }
     List<String> kept = examples.computeIfAbsent(result.outcome(), _ -> new ArrayList<>());
     if (kept.size() < EXAMPLES) {
       kept.add(result.example());
     }
-  }
-
-  /// Notes how many values end with a carriage return, which is part of the value.
-  synchronized void carriageReturns(long values) {
-    carriageReturns = values;
   }
 
   /// Ends the measurement of the time.
@@ -127,17 +127,14 @@ public final class LoadReport {
     if (empty > 0 && empty == count(RecordOutcome.DONE)) {
       lines.add("all values are empty; was the file exported with keys only?");
     }
-    if (carriageReturns > 0) {
-      lines.add(
-          String.format(
-              "%,d values end with a carriage return; if the file comes from Windows, use --text",
-              carriageReturns));
+    if (replaced > 0) {
+      addExamples(lines, "replaced", replaced, replacedExamples);
     }
-    examples.forEach((outcome, kept) -> addFailures(lines, outcome, kept));
+    examples.forEach((outcome, kept) -> addExamples(lines, outcome.word(), count(outcome), kept));
     return lines;
   }
 
-  /// The report as JSON. It has no count of kept values, because a load replaces every value.
+  /// The report as JSON.
   ///
   /// @param participle the name for the count of successful records, such as `written`
   synchronized ObjectNode json(String participle) {
@@ -151,21 +148,22 @@ public final class LoadReport {
             .put("maxMs", millis(micros.getMaxValue()))
             .put("repetitions", repetitions)
             .put("empty", empty)
-            .put("carriageReturns", carriageReturns);
-    for (RecordOutcome outcome : EnumSet.complementOf(EnumSet.of(RecordOutcome.KEPT))) {
+            .put("replaced", replaced);
+    for (RecordOutcome outcome : RecordOutcome.values()) {
       json.put(outcome == RecordOutcome.DONE ? participle : outcome.word(), count(outcome));
     }
     lost.forEach(json.putObject("lost")::put);
     ObjectNode allExamples = json.putObject("examples");
     examples.forEach((outcome, kept) -> kept.forEach(allExamples.withArray(outcome.word())::add));
+    replacedExamples.forEach(example -> allExamples.withArray("replaced").add(example));
     return json;
   }
 
-  private void addFailures(List<String> lines, RecordOutcome outcome, List<String> kept) {
-    lines.add(String.format("%,d %s:", count(outcome), outcome.word()));
+  private static void addExamples(List<String> lines, String word, long count, List<String> kept) {
+    lines.add(String.format("%,d %s:", count, word));
     kept.forEach(example -> lines.add("  " + example));
-    if (count(outcome) > kept.size()) {
-      lines.add(String.format("  and %,d more", count(outcome) - kept.size()));
+    if (count > kept.size()) {
+      lines.add(String.format("  and %,d more", count - kept.size()));
     }
   }
 

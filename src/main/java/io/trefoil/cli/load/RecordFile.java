@@ -1,10 +1,16 @@
 package io.trefoil.cli.load;
 
+import io.trefoil.files.FileErrors;
+import io.trefoil.files.TextFile;
+import java.io.BufferedReader;
 import java.io.FilterInputStream;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,15 +19,14 @@ import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// Opens a file of records. Its first bytes tell whether it is compressed, and whether it is text
-/// in another form than UTF-8.
+/// Opens a file of records. Its first bytes tell whether it is compressed.
 public final class RecordFile {
 
   private static final byte[] GZIP = {0x1f, (byte) 0x8b};
-  private static final byte[] UTF_16_LITTLE = {(byte) 0xff, (byte) 0xfe};
-  private static final byte[] UTF_16_BIG = {(byte) 0xfe, (byte) 0xff};
-  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
-  private static final int HEAD = 4096;
+
+  /// So many characters are looked at before the first record is read.
+  private static final int HEAD = 1 << 16;
+
   private static final int BUFFER = 1 << 14;
 
   private RecordFile() {}
@@ -29,10 +34,10 @@ public final class RecordFile {
   /// Opens a file.
   ///
   /// @param format what the file looks like
-  /// @param isText whether to drop a byte order mark, and carriage returns at the ends of lines
+  /// @param isText whether a spreadsheet wrote the lines of TSV
   /// @param consumed takes the number of bytes after each read
-  /// @param warnings is told if the file may have been cut off
-  /// @throws IOException if it cannot be read, or is not UTF-8
+  /// @param warnings is told if the file may have been cut off, or may be misread
+  /// @throws IOException if it cannot be read, or is not text
   public static RecordSource open(
       Path path,
       FileFormat format,
@@ -43,42 +48,22 @@ public final class RecordFile {
       throws IOException {
     InputStream file = Files.newInputStream(path);
     try {
-      return read(peekable(new CountingStream(file, consumed)), format, layout, isText, warnings);
+      var bytes = new PushbackInputStream(new CountingStream(file, consumed), GZIP.length);
+      BufferedReader text = TextFile.open(isCompressed(bytes) ? new WholeGzip(bytes) : bytes);
+      String head = TextFile.requireText(head(text));
+      return switch (format) {
+        case TSV -> new TsvReader(new LastLineCheck(text, warnings), isText, warnings);
+        case CSV -> new CsvReader(new LastLineCheck(text, warnings), head, layout, warnings);
+        case JSON -> JsonReader.of(text, head, layout);
+        case CONSUL, ETCD -> new ExportReader(text, format);
+      };
+    } catch (CharacterCodingException e) {
+      file.close();
+      throw new IOException("the file cannot be read: " + FileErrors.reason(e), e);
     } catch (IOException e) {
       file.close();
       throw e;
     }
-  }
-
-  private static RecordSource read(
-      PushbackInputStream file,
-      FileFormat format,
-      DocumentLayout layout,
-      boolean isText,
-      Consumer<String> warnings)
-      throws IOException {
-    var content = startsWith(file, GZIP) ? peekable(new WholeGzip(file)) : file;
-    if (startsWith(content, UTF_16_LITTLE) || startsWith(content, UTF_16_BIG)) {
-      throw new IOException("the file is text in UTF-16; convert it to UTF-8 first");
-    }
-    if (head(content).indexOf(0) >= 0) {
-      throw new IOException(
-          "the file has zero bytes: it is in UTF-16, or no text. Only UTF-8 and gzip are read;"
-              + " write binary values as JSON, with 'base64'");
-    }
-    if (startsWith(content, BYTE_ORDER_MARK)) {
-      if (!isText && !format.hasDocuments()) {
-        throw new IOException(
-            "the file begins with a byte order mark, which is no part of a key; use --text, or --format csv or json");
-      }
-      content.skipNBytes(BYTE_ORDER_MARK.length);
-    }
-    return switch (format) {
-      case TSV -> new TsvReader(new LastLineCheck(content, warnings), isText);
-      case CSV -> new CsvReader(new LastLineCheck(content, warnings), head(content), layout);
-      case JSON -> JsonReader.of(content, head(content), layout);
-      case CONSUL, ETCD -> new ExportReader(content, format);
-    };
   }
 
   /// A gzip file can have several parts, one after the other. Java takes a damaged one for the end
@@ -101,41 +86,41 @@ public final class RecordFile {
     }
   }
 
-  private static PushbackInputStream peekable(InputStream in) {
-    return new PushbackInputStream(in, HEAD);
+  private static boolean isCompressed(PushbackInputStream in) throws IOException {
+    byte[] first = in.readNBytes(GZIP.length);
+    in.unread(first);
+    return Arrays.equals(first, GZIP);
   }
 
-  /// The beginning of a file, with a character for each byte.
-  private static String head(PushbackInputStream in) throws IOException {
-    byte[] head = in.readNBytes(HEAD);
-    in.unread(head);
-    return new String(head, StandardCharsets.ISO_8859_1);
-  }
-
-  private static boolean startsWith(PushbackInputStream in, byte[] bytes) throws IOException {
-    byte[] head = in.readNBytes(bytes.length);
-    in.unread(head);
-    return Arrays.equals(head, bytes);
+  /// The beginning of a text, which the reader still has afterwards.
+  private static String head(BufferedReader text) throws IOException {
+    CharBuffer head = CharBuffer.allocate(HEAD);
+    text.mark(HEAD + 1);
+    for (int count = 0; count >= 0 && head.hasRemaining(); ) {
+      count = text.read(head);
+    }
+    text.reset();
+    return head.flip().toString();
   }
 
   /// Warns of a last line without a line feed. In JSON, a cut is an error of syntax instead.
-  private static final class LastLineCheck extends FilterInputStream {
+  private static final class LastLineCheck extends FilterReader {
 
     private final Consumer<String> warnings;
     private boolean isInLine;
 
-    LastLineCheck(InputStream in, Consumer<String> warnings) {
+    LastLineCheck(Reader in, Consumer<String> warnings) {
       super(in);
       this.warnings = warnings;
     }
 
     @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
-      int count = super.read(bytes, offset, length);
+    public int read(char[] text, int offset, int length) throws IOException {
+      int count = super.read(text, offset, length);
       if (count < 0 && isInLine) {
         warnings.accept("the last line has no line feed, so the file may have been cut off");
       }
-      isInLine = count > 0 && bytes[offset + count - 1] != '\n';
+      isInLine = count > 0 && "\r\n".indexOf(text[offset + count - 1]) < 0;
       return count;
     }
   }

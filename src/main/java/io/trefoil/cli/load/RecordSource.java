@@ -12,11 +12,6 @@ public interface RecordSource extends AutoCloseable {
   /// @throws IOException if the file cannot be read further
   Optional<RecordLine> next() throws IOException;
 
-  /// How many values so far end with a carriage return, which is part of the value.
-  default long carriageReturns() {
-    return 0;
-  }
-
   @Override
   void close() throws IOException;
 }

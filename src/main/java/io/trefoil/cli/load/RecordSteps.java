@@ -11,16 +11,21 @@ import io.trefoil.client.http.Transport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// The steps that write records to a cluster, or compare them with it. Each step sends its group as
 /// one batch. The client retries the operations that failed, until its retry timeout is over; see
 /// [Transport#batch(List, boolean, Throttle)].
 public final class RecordSteps {
+
+  /// The reason of a record that is done, and has replaced a value.
+  static final String REPLACED = "the key had a value";
 
   private final Transport transport;
   private final Throttle throttle;
@@ -30,6 +35,8 @@ public final class RecordSteps {
   private record Verdict(RecordOutcome outcome, String reason) {
 
     static final Verdict DONE = new Verdict(RecordOutcome.DONE, "");
+    static final Verdict OVER_A_VALUE = new Verdict(RecordOutcome.DONE, REPLACED);
+    static final Verdict KEPT = new Verdict(RecordOutcome.KEPT, "the key has a value");
 
     /// The verdict on an answer that needs no further look: done, or failed with its problem.
     static Verdict of(KeyResult answer) {
@@ -60,12 +67,57 @@ public final class RecordSteps {
 
   /// Writes each record whose key has no value. The other records are [RecordOutcome#KEPT].
   public RecordStep creating() {
+    return creating(Optional.empty());
+  }
+
+  /// The same with a time to live, as for [#overwriting].
+  RecordStep creating(Optional<String> ttl) {
     return step(
-        entry -> put(entry, Optional.empty()).put("ifNoneMatch", "*"),
+        entry -> put(entry, ttl).put("ifNoneMatch", "*"),
         (_, answer) ->
-            failedWith("precondition-failed", answer)
-                ? new Verdict(RecordOutcome.KEPT, "the key has a value")
-                : Verdict.of(answer));
+            failedWith("precondition-failed", answer) ? Verdict.KEPT : Verdict.of(answer));
+  }
+
+  /// Like [#overwriting], but tells which records have [#REPLACED] a value. The answer to a plain
+  /// write does not say that, so each key is first created, and overwritten only if that fails.
+  RecordStep replacing(Optional<String> ttl) {
+    RecordStep overwriting =
+        step(
+            entry -> put(entry, ttl),
+            (_, answer) ->
+                answer instanceof KeyResult.Done ? Verdict.OVER_A_VALUE : Verdict.of(answer));
+    return entries -> {
+      List<RecordResult> created = creating(ttl).apply(entries);
+      List<RecordLine.Entry> existing =
+          IntStream.range(0, entries.size())
+              .filter(i -> created.get(i).outcome() == RecordOutcome.KEPT)
+              .mapToObj(entries::get)
+              .toList();
+      if (existing.isEmpty()) {
+        return created;
+      }
+      Iterator<RecordResult> replaced = overwriting.apply(existing).iterator();
+      return created.stream()
+          .map(first -> first.outcome() == RecordOutcome.KEPT ? replaced.next() : first)
+          .toList();
+    };
+  }
+
+  /// Reads each key, and gives the result that a write would have under a policy.
+  RecordStep planning(ConflictPolicy policy) {
+    return step(
+        entry -> Operation.get(entry.key().text()).json(),
+        (entry, answer) -> {
+          if (!(answer instanceof KeyResult.Done stored)) {
+            return failedWith("not-found", answer) ? Verdict.DONE : Verdict.of(answer);
+          }
+          Verdict comparison = compare(entry, stored);
+          return switch (policy) {
+            case OVERWRITE -> Verdict.OVER_A_VALUE;
+            case KEEP -> Verdict.KEPT;
+            case REFUSE -> comparison.equals(Verdict.DONE) ? Verdict.KEPT : comparison;
+          };
+        });
   }
 
   /// Deletes the key of each record. A key that has no value counts as deleted.

@@ -1,74 +1,110 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.core.model.Key;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Reads records from text. Each line is a key in UTF-8, a tab, and the value: all bytes up to the
-/// line feed. Or it is JSON without a tab; see [ListedLine]. Every other line is returned as
-/// malformed, with its number. So is a line with the key of an earlier line, because records are
-/// written in any order, and either value could remain.
+/// Reads records from text. Each line is a key, a tab, and the value: all up to the end of the
+/// line. Or it is JSON without a tab; see [ListedLine]. Every other line that is not empty is
+/// returned as malformed, with its number. So is a line with the key of an earlier line, because
+/// records are written in any order, and either value could remain.
 public final class TsvReader implements RecordSource {
 
   private static final int BUFFER = 1 << 16;
 
   /// The last line of a complete listing over HTTP.
-  private static final byte[] END_OF_LISTING = "{\"next\":null}".getBytes(StandardCharsets.UTF_8);
+  private static final String END_OF_LISTING = "{\"next\":null}";
 
   private static final Pattern CONSUL = Pattern.compile("\\[\\s*($|\\{)");
   private static final Pattern ETCD = Pattern.compile("\\{\\s*($|\"(header|kvs)\")");
 
-  private final InputStream in;
-  private final boolean isText;
+  /// Spaces before a tab are a key, so such a line is not empty.
+  private static final Pattern EMPTY = Pattern.compile("\\t*| *");
+
+  private final Reader in;
+  private final Consumer<String> warnings;
+
+  /// Present if a spreadsheet wrote the file.
+  private final Optional<CsvRows> rows;
+
   private final SeenKeys seen = new SeenKeys();
-  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private final byte[] buffer = new byte[BUFFER];
+  private final StringBuilder line = new StringBuilder();
+  private final char[] buffer = new char[BUFFER];
   private int position;
   private int limit;
   private long number;
-  private long carriageReturns;
+  private boolean isCutOff;
+  private boolean hasWarned;
 
   /// A reader that starts at the first line.
   ///
-  /// @param in the text, not compressed
-  /// @param isText whether to drop a carriage return at the end of a line
-  public TsvReader(InputStream in, boolean isText) {
+  /// @param isText whether the key and the value are cells of a spreadsheet; see [CsvRows]
+  /// @param warnings is told of a line that may not be meant as it is loaded
+  public TsvReader(Reader in, boolean isText, Consumer<String> warnings) throws IOException {
     this.in = in;
-    this.isText = isText;
+    this.warnings = warnings;
+    this.rows = isText ? Optional.of(new CsvRows(in, '\t', 1)) : Optional.empty();
   }
 
   @Override
   public Optional<RecordLine> next() throws IOException {
-    Optional<byte[]> bytes;
+    List<String> cells;
     do {
-      bytes = nextLine();
-    } while (bytes.isPresent() && Arrays.equals(bytes.get(), END_OF_LISTING));
-    return bytes.isEmpty() ? Optional.empty() : Optional.of(parse(bytes.get()));
+      cells = rows.isPresent() ? nextRow(rows.get()) : nextLine();
+    } while (cells.equals(List.of(END_OF_LISTING)));
+    return cells.isEmpty() ? Optional.empty() : Optional.of(parse(cells));
   }
 
-  private Optional<byte[]> nextLine() throws IOException {
-    line.reset();
-    if (!hasInput()) {
-      return Optional.empty();
+  /// Drops the byte order mark that a line has where files were joined.
+  static String withoutMark(String line) {
+    return line.startsWith("\uFEFF") ? line.substring(1) : line;
+  }
+
+  /// The text before the first tab, and the value if there is a tab; nothing at the end.
+  private List<String> nextRow(CsvRows spreadsheet) throws IOException {
+    List<String> cells = spreadsheet.next();
+    number = spreadsheet.line();
+    return cells.size() < 2
+        ? cells
+        : List.of(cells.getFirst(), String.join("\t", cells.subList(1, CsvRows.width(cells))));
+  }
+
+  /// The same as [#nextRow] for a line without quoting.
+  private List<String> nextLine() throws IOException {
+    do {
+      line.setLength(0);
+      if (!hasInput()) {
+        return List.of();
+      }
+      isCutOff = true;
+      while (isCutOff && hasInput()) {
+        isCutOff = !takeToLineFeed();
+      }
+      number++;
+      if (!line.isEmpty() && line.charAt(line.length() - 1) == '\r') {
+        line.setLength(line.length() - 1);
+      }
+    } while (EMPTY.matcher(line).matches());
+    if (number == 1 && isCutOff && line.indexOf("\r") >= 0) {
+      throw new IOException("line 1 has carriage returns; if they end the lines, add --text");
     }
-    boolean isComplete = false;
-    while (!isComplete && hasInput()) {
-      isComplete = takeToLineFeed();
+    List<String> cells = List.of(line.toString().split("\t", 2));
+    if (!hasWarned && cells.stream().anyMatch(TsvReader::isOfASpreadsheet)) {
+      hasWarned = true;
+      warnings.accept(
+          "line %d is loaded with its quotes or empty columns; if a spreadsheet wrote them, add --text"
+              .formatted(number));
     }
-    number++;
-    byte[] bytes = line.toByteArray();
-    if (bytes.length == 0 || bytes[bytes.length - 1] != '\r') {
-      return Optional.of(bytes);
-    }
-    carriageReturns += isText ? 0 : 1;
-    return Optional.of(isText ? Arrays.copyOf(bytes, bytes.length - 1) : bytes);
+    return cells;
+  }
+
+  private static boolean isOfASpreadsheet(String cell) {
+    return cell.endsWith("\t") || cell.startsWith("\"") && cell.endsWith("\"");
   }
 
   /// Refills the buffer if it is used up.
@@ -80,7 +116,7 @@ public final class TsvReader implements RecordSource {
     return position < limit;
   }
 
-  /// Moves the buffer's bytes up to the next line feed into the line.
+  /// Moves the buffer's characters up to the next line feed into the line.
   ///
   /// @return whether there was a line feed
   private boolean takeToLineFeed() {
@@ -88,14 +124,9 @@ public final class TsvReader implements RecordSource {
     while (end < limit && buffer[end] != '\n') {
       end++;
     }
-    line.write(buffer, position, end - position);
+    line.append(buffer, position, end - position);
     position = Math.min(end + 1, limit);
     return end < limit;
-  }
-
-  @Override
-  public long carriageReturns() {
-    return carriageReturns;
   }
 
   @Override
@@ -104,25 +135,20 @@ public final class TsvReader implements RecordSource {
     seen.close();
   }
 
-  private RecordLine parse(byte[] bytes) throws IOException {
-    int tab = 0;
-    while (tab < bytes.length && bytes[tab] != '\t') {
-      tab++;
+  private RecordLine parse(List<String> cells) throws IOException {
+    String first = withoutMark(cells.getFirst());
+    if (number == 1 && cells.getLast().isBlank()) {
+      warnings.accept("line 1 is loaded as a key with an empty value; if it is a title, remove it");
     }
-    boolean hasTab = tab < bytes.length;
     try {
-      String text =
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, tab)).toString();
       RecordLine.Entry entry =
-          hasTab
-              ? new RecordLine.Entry(
-                  number, new Key(text), Arrays.copyOfRange(bytes, tab + 1, bytes.length))
-              : withoutTab(text);
+          cells.size() == 1
+              ? withoutTab(first)
+              : new RecordLine.Entry(
+                  number, new Key(first), cells.getLast().getBytes(StandardCharsets.UTF_8));
       return seen.add(entry.key(), number)
           .map(before -> malformed("the key is the same as on line " + before))
           .orElse(entry);
-    } catch (CharacterCodingException _) {
-      return malformed(hasTab ? "the key is not UTF-8" : "the line has no tab, and is not UTF-8");
     } catch (IllegalArgumentException e) {
       return malformed(e.getMessage());
     }
@@ -136,7 +162,7 @@ public final class TsvReader implements RecordSource {
         throw new IOException("the first line has no tab; for CSV, add --format csv --key COLUMN");
       }
     }
-    if (text.codePoints().count() == 1 && !hasInput()) {
+    if (text.codePoints().count() == 1 && isCutOff) {
       throw new IllegalArgumentException("the file ends within a line, so it is not complete");
     }
     if (!text.startsWith("{")) {

@@ -33,20 +33,12 @@ class DocumentReaderTest {
             "6 the row has 1 columns, and the header has 2",
             "7 the key is the same as on line 5",
             "8 'id' is ''; a key must be text or a number",
-            "9 p/ 8 {'id':' 8','name':' x '}"),
+            "9 p/8 {'id':'8','name':' x '}"),
         read(
             FileFormat.CSV,
             "id",
-            "\uFEFFid,name\r\n00501,'Åland, ''two''\r\nlines'\r\n\r\n7,\r\n9\r\n7,x\r\n,x\r\n 8, x \r\n"));
+            "\uFEFFid,name\r\n00501,'Åland, ''two''\r\nlines'\r\n\r\n7,\r\n9\r\n7,x\r\n,x\r\n 8, ' x ' \r\n"));
     assertEquals(List.of(), warnings);
-  }
-
-  @Test
-  void aByteThatIsNotUtf8SpoilsOnlyItsRow() throws IOException {
-    byte[] latin = "id\nÅland\nb\n".getBytes(StandardCharsets.ISO_8859_1);
-    assertEquals(
-        List.of("2 the text is not UTF-8; iconv converts the file", "3 p/b {'id':'b'}"),
-        read(FileFormat.CSV, "id", latin));
   }
 
   @Test
@@ -92,7 +84,8 @@ class DocumentReaderTest {
         "TSV  | [{'id':1}]       | --format json",
         "JSON | id,name          | --format csv",
         "CSV  | {'id':1,'n':'a'} | --format json",
-        "CSV  | id;name          | --separator ';'",
+        "CSV  | nr;name          | line 1 has [nr, name]",
+        "JSON | [{'id':1,}]      | line 1 is not JSON",
         "CSV  | id,id            | two columns",
         "JSON | [{'id':1},       | end-of-input",
         "JSON | [{'id':1}        | end-of-input",
@@ -115,7 +108,7 @@ class DocumentReaderTest {
   @Test
   void aLastLineWithoutALineFeedIsLoadedWithAWarning() throws IOException {
     assertEquals(List.of("2 p/a {'id':'a'}"), read(FileFormat.CSV, "id", "id\na"));
-    assertEquals(List.of("1 a b"), read(FileFormat.TSV, "", "a\tb"));
+    assertEquals(List.of("1 p/a b"), read(FileFormat.TSV, "", "a\tb"));
     assertEquals(2, warnings.size());
   }
 
@@ -137,9 +130,11 @@ class DocumentReaderTest {
 
   private List<String> read(FileFormat format, String field, byte[] bytes) throws IOException {
     Path file = Files.write(folder.resolve("file"), bytes);
-    var layout = new DocumentLayout(field, "p/", ',');
+    var layout = DocumentLayout.of(field);
     List<String> lines = new ArrayList<>();
-    try (var source = RecordFile.open(file, format, layout, false, _ -> {}, warnings::add)) {
+    try (var source =
+        new PrefixedSource(
+            "p/", RecordFile.open(file, format, layout, false, _ -> {}, warnings::add))) {
       for (var next = source.next(); next.isPresent(); next = source.next()) {
         String text =
             switch (next.get()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.files.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +124,7 @@ class ExportReaderTest {
   private static List<RecordLine> readAll(String text, FileFormat format) throws IOException {
     var file = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
     List<RecordLine> lines = new ArrayList<>();
-    try (ExportReader reader = new ExportReader(file, format)) {
+    try (ExportReader reader = new ExportReader(TextFile.open(file), format)) {
       for (Optional<RecordLine> next = reader.next(); next.isPresent(); next = reader.next()) {
         lines.add(next.get());
       }

@@ -179,11 +179,57 @@ class LoadCommandTest {
     assertTrue(captured.out().contains("1 malformed:\n  line 2: there is no tab"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      overwrite | 0 | 2 replaced:  | new | true
+      keep      | 0 | 2 kept:      | old | true
+      refuse    | 1 | 1 different: | old | false
+      """)
+  void aDryRunTellsWhatALoadDoesWithExistingKeys(
+      String policy, int code, String count, String value, boolean isCreated) throws IOException {
+    Path file = Files.writeString(folder.resolve("f"), "a\tnew\nb\tsame\nc\tnew\n");
+    store.values().put("/v1/kv/p-a", bytes("old"));
+    store.values().put("/v1/kv/p-b", bytes("same"));
+    String told = "\n" + count + "\n  line 1 (p-a): ";
+
+    assertEquals(code, run(file, "--prefix=p-", "--existing=" + policy, "--dry-run", "--verify"));
+    assertTrue(captured.out().contains(told), captured.out());
+    assertArrayEquals(bytes("old"), store.values().get("/v1/kv/p-a"));
+    assertEquals(2, store.values().size());
+
+    assertEquals(code, run(file, "--prefix=p-", "--existing=" + policy));
+    assertTrue(captured.out().contains(told), captured.out());
+    assertArrayEquals(bytes(value), store.values().get("/v1/kv/p-a"));
+    assertEquals(isCreated, store.values().containsKey("/v1/kv/p-c"));
+  }
+
   @Test
-  void valuesThatEndWithACarriageReturnAreTold() throws IOException {
-    assertEquals(0, run(Files.writeString(folder.resolve("f"), "a\t1\r\nb\t2\n")));
-    assertTrue(captured.out().contains("\n1 values end with a carriage return"), captured.out());
-    assertTrue(captured.out().contains("--text"), captured.out());
+  void equalValuesAreNoConflictAndEachReplacedKeyIsCounted() throws IOException {
+    assertEquals(0, run(records(7)));
+    assertEquals(0, run(records(9), "--existing=refuse", "--verify", "--json"), captured.out());
+    assertEquals(7, json().path("written").path("kept").asInt());
+    assertEquals(0, run(records(12), "--json"));
+    assertEquals(12, json().path("written").path("written").asInt());
+    assertEquals(9, json().path("written").path("replaced").asInt());
+  }
+
+  @Test
+  void aKeyThatCannotBeComparedStopsALoadThatRefusesConflicts() throws IOException {
+    store.next(Reply.problem(503, "quorum-unavailable", "none", "No quorum."));
+    assertEquals(3, run(records(2), "--existing=refuse", "--retry-timeout=0"));
+    assertEquals(Set.of(), store.values().keySet());
+  }
+
+  @Test
+  void anExportGetsThePrefixUnlessItsKeyBecomesTooLong() throws IOException {
+    String export = "[{\"key\":\"a\"},{\"key\":\"" + "k".repeat(512) + "\"}]";
+    Path file = Files.writeString(folder.resolve("f"), export);
+    assertEquals(1, run(file, "--format=consul", "--prefix=p-"));
+    assertEquals(Set.of("/v1/kv/p-a"), store.values().keySet());
+    assertTrue(captured.out().contains("with --prefix, the key has 514 bytes"), captured.out());
   }
 
   @Test
@@ -304,10 +350,10 @@ class LoadCommandTest {
     store.values().clear();
   }
 
-  /// A list with a byte order mark, or with an empty file, would select nothing and succeed.
+  /// A list with other keys, or an empty file, would select nothing and succeed.
   @Test
   void listedKeysThatNoRecordHasAreTold() throws IOException {
-    Path keys = Files.writeString(folder.resolve("keys"), "\uFEFFkey 1\nkey 2\n");
+    Path keys = Files.writeString(folder.resolve("keys"), "\uFEFFkey 1\nkey 22\n");
     assertEquals(1, run(records(10), "--only", keys.toString()));
     assertTrue(captured.err().contains("1 lines of " + keys + " are the key of no record"));
     Files.writeString(keys, "");
@@ -317,7 +363,7 @@ class LoadCommandTest {
   @Test
   void aRefusedLoadKeepsTheKeysOfTheLastOne() throws IOException {
     Path keys = Files.writeString(folder.resolve("acknowledged"), "key 1\n");
-    Path wide = Files.write(folder.resolve("wide"), "a\t1\n".getBytes(StandardCharsets.UTF_16));
+    Path wide = Files.write(folder.resolve("wide"), "a\t1\n".getBytes(StandardCharsets.UTF_16LE));
     assertEquals(2, run(wide, "--acknowledged", keys.toString()));
     assertEquals("key 1\n", Files.readString(keys));
   }

@@ -21,7 +21,7 @@ class RecordFileTest {
   void aFileThatIsRefusedIsClosed(@TempDir Path folder) throws IOException {
     assumeTrue(Files.isDirectory(OPEN_FILES));
     Path file = folder.toRealPath().resolve("records");
-    Files.write(file, "a\tb\n".getBytes(StandardCharsets.UTF_16));
+    Files.write(file, "a\tb\n".getBytes(StandardCharsets.UTF_16LE));
     for (FileFormat format : FileFormat.values()) {
       assertThrows(
           IOException.class,

@@ -10,8 +10,10 @@ import io.trefoil.cli.console.Progress;
 import io.trefoil.client.http.Throttle;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.Key;
+import io.trefoil.files.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -131,7 +133,8 @@ class RecordPipelineTest {
       throws IOException, InterruptedException {
     byte[] export = "[{\"key\":\"a\"},{\"key\":".getBytes(StandardCharsets.UTF_8);
     RecordPipeline pipeline = pipeline(1, 5, RecordPipelineTest::done, _ -> true);
-    pipeline.process(new ExportReader(new ByteArrayInputStream(export), FileFormat.CONSUL));
+    pipeline.process(
+        new ExportReader(TextFile.open(new ByteArrayInputStream(export)), FileFormat.CONSUL));
     assertEquals(1, pipeline.report().count(RecordOutcome.DONE));
     assertEquals(1, pipeline.report().count(RecordOutcome.MALFORMED));
   }
@@ -144,7 +147,7 @@ class RecordPipelineTest {
     return new RecordPipeline(settings, step, progress, results::add);
   }
 
-  private static TsvReader records(int count) {
+  private static TsvReader records(int count) throws IOException {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < count; i++) {
       text.append("key-").append(i).append('\t').append(i).append('\n');
@@ -152,8 +155,8 @@ class RecordPipelineTest {
     return reader(text.toString());
   }
 
-  private static TsvReader reader(String text) {
-    return new TsvReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), false);
+  private static TsvReader reader(String text) throws IOException {
+    return new TsvReader(new StringReader(text), false, _ -> {});
   }
 
   private static List<RecordResult> done(List<RecordLine.Entry> group) {

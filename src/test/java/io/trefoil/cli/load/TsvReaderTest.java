@@ -2,12 +2,11 @@ package io.trefoil.cli.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.Key;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,22 +27,14 @@ class TsvReaderTest {
   @TempDir private Path folder;
 
   @Test
-  void theValueIsEveryByteBetweenTheFirstTabAndTheLineFeed() throws IOException {
+  void theValueIsAllBetweenTheFirstTabAndTheEndOfTheLine() throws IOException {
     assertEquals(
         List.of(
             entry(1, "a", "1"),
-            entry(2, "b c", " x\ty \r"),
+            entry(2, "b c", " \"x\"\r\ty "),
             entry(3, "leer", ""),
             entry(4, "ключ", "значение")),
-        lines("a\t1\nb c\t x\ty \r\nleer\t\nключ\tзначение"));
-  }
-
-  @Test
-  void valuesNeedNotBeText() throws IOException {
-    byte[] bytes = {'k', '\t', (byte) 0xff, 0, (byte) 0xfe, '\n'};
-    RecordLine.Entry entry =
-        new RecordLine.Entry(1, new Key("k"), new byte[] {(byte) 0xff, 0, (byte) 0xfe});
-    assertEquals(List.of(entry), lines(bytes));
+        lines("a\t1\nb c\t \"x\"\r\ty \r\nleer\t\nключ\tзначение"));
   }
 
   @ParameterizedTest
@@ -52,49 +43,15 @@ class TsvReaderTest {
     assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), lines(text));
   }
 
-  @Test
-  void aSpreadsheetsFileIsToldOrReadAsText() throws IOException {
-    Path file = Files.writeString(folder.resolve("records"), "\ufeffa\t1\r\nb\t2\r\n");
-    var refusal =
-        assertThrows(
-            IOException.class,
-            () ->
-                RecordFile.open(
-                    file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
-    assertTrue(refusal.getMessage().contains("--text"), refusal::getMessage);
-    try (RecordSource reader =
-        RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, true, _ -> {}, _ -> {})) {
-      assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
-      assertEquals(0, reader.carriageReturns());
-    }
-    Path marked = Files.writeString(folder.resolve("lines"), "a\t1\r\nb\t2\r\nc\t3\n");
-    try (RecordSource reader =
-        RecordFile.open(marked, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})) {
-      all(reader);
-      assertEquals(2, reader.carriageReturns());
-    }
-  }
-
   /// Each of its bytes is valid UTF-8.
   @Test
-  void utf16WithoutAMarkIsRefusedToo() throws IOException {
+  void utf16WithoutAMarkIsRefused() throws IOException {
     Path file = Files.writeString(folder.resolve("c"), "ключ\tя\n", StandardCharsets.UTF_16LE);
     assertThrows(
         IOException.class,
         () ->
             RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})
                 .close());
-  }
-
-  @Test
-  void textInUtf16IsRefused() throws IOException {
-    Path file = Files.writeString(folder.resolve("r"), "\ufeffa\t1\n", StandardCharsets.UTF_16LE);
-    var refusal =
-        assertThrows(
-            IOException.class,
-            () ->
-                RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, true, _ -> {}, _ -> {}));
-    assertTrue(refusal.getMessage().contains("UTF-16"), refusal::getMessage);
   }
 
   @Test
@@ -108,18 +65,11 @@ class TsvReaderTest {
         List.of(
             malformed(1, "there is no tab after the key"),
             entry(2, "a", "1"),
-            malformed(3, "there is no tab after the key"),
             malformed(4, "the key is empty; a key has 1 to 512 bytes"),
             malformed(5, "the key has 513 bytes; a key has 1 to 512"),
             entry(6, "b", "2"),
             malformed(7, "the key is the same as on line 2")),
         lines("no tab\na\t1\n\n\t1\n" + "k".repeat(513) + "\t1\nb\t2\na\t3\n"));
-  }
-
-  @Test
-  void aKeyThatIsNoUtf8IsMalformedAndNotMended() throws IOException {
-    byte[] bytes = {(byte) 0xc3, '\t', '1', '\n', 'a', '\t', '2'};
-    assertEquals(List.of(malformed(1, "the key is not UTF-8"), entry(2, "a", "2")), lines(bytes));
   }
 
   @ParameterizedTest
@@ -182,11 +132,7 @@ class TsvReaderTest {
   }
 
   private static List<RecordLine> lines(String text) throws IOException {
-    return lines(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static List<RecordLine> lines(byte[] bytes) throws IOException {
-    try (TsvReader reader = new TsvReader(new ByteArrayInputStream(bytes), false)) {
+    try (TsvReader reader = new TsvReader(new StringReader(text), false, _ -> {})) {
       return all(reader);
     }
   }

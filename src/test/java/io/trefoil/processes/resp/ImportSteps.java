@@ -60,16 +60,22 @@ record ImportSteps(RespCluster cluster, ValkeyServer valkey) {
       source.run(commands("SELECT 5; DEL n7; REPLICAOF 127.0.0.1 1"));
       try {
         assertEquals(
-            ExitCode.REFUSED.code(),
+            ExitCode.OK.code(),
             console.run("load", valkey.url() + "/5", "--verify", node, token, Retrying.OPTION),
             console::err);
       } finally {
         source.run(commands("REPLICAOF NO ONE"));
       }
-      assertEquals(
-          List.of("only in Trefoil: 'n7' of database 5"),
-          console.out().lines().filter(line -> line.startsWith("only in")).toList());
+      assertTrue(console.out().contains("1,200 replaced:"), console::out);
       assertTrue(console.err().contains("has no connection to its master"), console::err);
+
+      assertEquals(
+          ExitCode.OK.code(),
+          console.run("load", valkey.url() + "/5", "--prefix=old:", node, token, Retrying.OPTION),
+          console::err);
+      assertEquals(
+          source.run(commands("SELECT 5; ZRANGE z 0 -1")),
+          SameRepliesIT.withoutStall(target.run(commands("SELECT 5; ZRANGE old:z 0 -1"))));
     }
     assertEquals(
         ExitCode.USAGE.code(),

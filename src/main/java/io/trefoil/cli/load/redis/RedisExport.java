@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -38,15 +36,12 @@ public final class RedisExport {
   /// How Redis and Valkey say that some fields of hashes expire.
   private static final String FIELDS_EXPIRE = ".*(subexpiry|keys_with_volatile_items)=[1-9].*";
 
-  private static final String IN_CLUSTER = "cluster_enabled:1";
-
   /// Lines of INFO which show that a server's data may not be current and complete, with their
   /// warnings.
   private static final List<Map.Entry<String, String>> DOUBTS =
       List.of(
           Map.entry(
-              IN_CLUSTER,
-              "has only a part of a Redis Cluster; load each of its masters. --verify cannot tell which keys only Trefoil has"),
+              "cluster_enabled:1", "has only a part of a Redis Cluster; load each of its masters"),
           Map.entry(
               "role:(slave|replica)", "is a replica, and may be behind; load its master instead"),
           Map.entry(
@@ -62,30 +57,34 @@ public final class RedisExport {
   }
 
   private final RedisConnection server;
+  private final String prefix;
   private final Writer lines;
   private final List<String> leftOut = new ArrayList<>();
-  private final Map<Integer, Set<Bytes>> names = new TreeMap<>();
 
-  private RedisExport(RedisConnection server, Writer lines) {
+  private RedisExport(RedisConnection server, String prefix, Writer lines) {
     this.server = server;
+    this.prefix = prefix;
     this.lines = lines;
   }
 
   /// Reads all keys, with a progress bar.
   ///
   /// @param authorities a PEM file with further certificates to trust
-  public static RedisContents run(
-      RedisAddress address, Optional<Path> authorities, Writer lines, Console console)
+  /// @param prefix stands before the name of each key
+  /// @return a message for each key or database that cannot be carried over
+  public static List<String> run(
+      RedisAddress address,
+      Optional<Path> authorities,
+      String prefix,
+      Writer lines,
+      Console console)
       throws IOException {
     try (var server = new RedisConnection(address, authorities)) {
-      var export = new RedisExport(server, lines);
+      var export = new RedisExport(server, prefix, lines);
       String before = export.info("default");
       DOUBTS.stream()
           .filter(doubt -> before.lines().anyMatch(line -> line.matches(doubt.getKey())))
           .forEach(doubt -> console.message("warning: " + address + " " + doubt.getValue()));
-      IntStream.range(0, StoredKeys.DATABASES)
-          .filter(number -> address.database().orElse(number) == number)
-          .forEach(number -> export.names.put(number, new HashSet<>()));
       List<Database> databases =
           export
               .databases()
@@ -108,8 +107,7 @@ public final class RedisExport {
                 + address
                 + " may have changed while it was read; stop its writers, and load it again");
       }
-      return new RedisContents(
-          export.leftOut, before.contains(IN_CLUSTER) ? Map.of() : export.names);
+      return export.leftOut;
     } catch (IOException | CommandException | IllegalArgumentException failure) {
       throw new IOException("cannot copy " + address + ": " + reason(failure), failure);
     }
@@ -159,7 +157,7 @@ public final class RedisExport {
     }
     server.ask("SELECT", Integer.toString(database.number));
     // SCAN may return a key twice.
-    Set<Bytes> seen = names.get(database.number);
+    Set<Bytes> seen = new HashSet<>();
     String cursor = "0";
     do {
       List<Bytes> page = server.ask("SCAN", cursor, "COUNT", PAGE);
@@ -220,7 +218,10 @@ public final class RedisExport {
           List<Bytes> content = server.read();
           if (millis >= -1 && !content.isEmpty()) {
             lines.write(
-                key.line(content, Optional.of(asked.plusMillis(millis)).filter(_ -> millis >= 0))
+                key.line(
+                        prefix,
+                        content,
+                        Optional.of(asked.plusMillis(millis)).filter(_ -> millis >= 0))
                     + "\n");
           }
         });

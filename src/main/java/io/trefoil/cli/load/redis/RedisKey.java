@@ -10,6 +10,8 @@ import io.trefoil.redis.Slot;
 import io.trefoil.redis.WorkBudget;
 import io.trefoil.redis.program.Program;
 import io.trefoil.service.StoredKeys;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +64,14 @@ record RedisKey(int database, Bytes name, String type) {
 
   /// The record that a node would store, as a line for `trefoil load`.
   ///
+  /// @param prefix stands before the name, which stays in its database
   /// @param content the reply to [#readCommand]
   /// @throws CommandException if the value is too large
   /// @throws io.trefoil.service.problem.ProblemException if the name is too long
-  String line(List<Bytes> content, Optional<Instant> expires) {
+  String line(String prefix, List<Bytes> content, Optional<Instant> expires) {
+    var fullName = new ByteArrayOutputStream();
+    fullName.writeBytes(prefix.getBytes(StandardCharsets.UTF_8));
+    fullName.writeBytes(name.array());
     List<Bytes> write = command(commands().write);
     // ZADD takes each score before its member.
     write.addAll(type.equals("zset") ? content.reversed() : content);
@@ -81,7 +87,7 @@ record RedisKey(int database, Bytes name, String type) {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
-            .put("key", StoredKeys.of(database, name.array()).text())
+            .put("key", StoredKeys.of(database, fullName.toByteArray()).text())
             .put("base64", value.bytes())
             .put("contentType", value.contentType());
     expires.ifPresent(end -> json.put("expires", (end.isAfter(LATEST) ? LATEST : end).toString()));

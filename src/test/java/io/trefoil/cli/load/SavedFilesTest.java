@@ -1,0 +1,182 @@
+package io.trefoil.cli.load;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trefoil.cli.FakeStore;
+import io.trefoil.cli.TestConsole;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `trefoil load` with files as people and spreadsheets save them. In the texts of these tests, an
+/// apostrophe stands for a double quote.
+@Tag("slow")
+class SavedFilesTest {
+
+  private static final String CSV = "--format=csv --key=id";
+  private static final Map<String, String> PEOPLE =
+      Map.of("1", "{'id':'1','name':'Åsa'}", "2", "{'id':'2','name':'Tom'}");
+
+  private final TestConsole console = new TestConsole();
+  @AutoClose private final FakeStore store = new FakeStore();
+  @TempDir private Path folder;
+
+  SavedFilesTest() throws IOException {}
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id;name\n1;Åsa\n2;Tom\n",
+        "id\tname\r1\tÅsa\r2\tTom\r",
+        "'id'|'name'\r\n'1'|'Åsa'\r\n2|Tom\r\n",
+        "sep=;\nid;name\n1;Åsa\n2;Tom\n",
+        "ID,NAME\n1,Åsa\n2,Tom\n",
+        "id , name\n1, Åsa \n 2 , 'Tom' \n",
+        "id,name\n1,Åsa\nid,name\n2,Tom\n",
+        "id,name\n1,Åsa\n\uFEFF'ID','Name',\n2,Tom,\n",
+        ",\n\nid,name\n1,Åsa\n  \n2,Tom\n,\n,\n",
+        ",id,,name,,\n,1,,Åsa,,\n,2,,Tom\n"
+      })
+  void untidyCsvGivesTheRecordsOfTheCleanFile(String text) throws IOException {
+    assertEquals(0, load(text, UTF_8, CSV), this::told);
+    assertEquals(PEOPLE, stored());
+  }
+
+  @Test
+  void aRepeatedHeaderMayHaveAnotherOrder() throws IOException {
+    assertEquals(0, load("id,name\nid,Indonesian\nname,id\nThai,th\n", UTF_8, CSV), this::told);
+    assertEquals(
+        Map.of("id", "{'id':'id','name':'Indonesian'}", "th", "{'name':'Thai','id':'th'}"),
+        stored());
+  }
+
+  @Test
+  void withOneColumnARepeatedHeaderMayBeARecord() throws IOException {
+    assertEquals(0, load("id\nen\nid\n", UTF_8, CSV), this::told);
+    assertEquals(Map.of("en", "{'id':'en'}", "id", "{'id':'id'}"), stored());
+    assertTrue(told().contains("line 3 looks like the header"), this::told);
+  }
+
+  @Test
+  void theLinesOfABatchAreReadInTheSameWay() {
+    String line = "{\"method\":\"PUT\",\"key\":\"a\",\"value\":\"Åsa\"}\r\n";
+    var latin = new TestConsole(line.getBytes(ISO_8859_1));
+    assertEquals(1, latin.run("batch", "-", "-e", store.endpoint()), latin::err);
+    assertTrue(latin.out().contains("save it as UTF-8"), latin::out);
+    var wide = new TestConsole(line.getBytes(StandardCharsets.UTF_16));
+    assertEquals(0, wide.run("batch", "-", "-e", store.endpoint()), wide::err);
+    assertEquals(Map.of("a", "Åsa"), stored());
+  }
+
+  @Test
+  void namesKeepTheirCaseIfTheKeyIsSpeltAsInTheHeader() throws IOException {
+    assertEquals(0, load("id,firstName\n1,Åsa\n", UTF_8, CSV), this::told);
+    assertEquals(Map.of("1", "{'id':'1','firstName':'Åsa'}"), stored());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Customers,\n\n", "ID,\n,\n", "# 'All\r\n# of them\r\n"})
+  void aTitleGetsAMessageWithTheOptionThatLoadsTheFile(String title) throws IOException {
+    String text = title + "id,name\n1,Åsa\n2,Tom\n";
+    assertEquals(2, load(text, UTF_8, CSV));
+    assertTrue(told().contains("in line 3; if so, add --header-line 3"), this::told);
+    assertEquals(Map.of(), stored());
+
+    assertEquals(1, load(text + "3,Smith, Jo\n", UTF_8, CSV + " --header-line=3"));
+    assertTrue(told().contains("line 6: the row has 3 columns"), this::told);
+    assertEquals(PEOPLE, stored());
+  }
+
+  @Test
+  void valuesInColumnsWithoutNamesAreNotLost() throws IOException {
+    assertEquals(1, load(",id,\n0,a,\n1,b,x\n", UTF_8, CSV));
+    assertEquals(Map.of("a", "{'':'0','id':'a'}"), stored());
+    assertTrue(told().contains("line 3: two columns with values have no name"), this::told);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "--format=csv --key=id  | `id\r\nÅ\r\n`                      | {'id':'Å'}",
+        "--format=json --key=id | `{'id':'Å'}\r\n`                   | {'id':'Å'}",
+        "--format=json --key=id | `[\r\n{'id':'Å'}]`                 | {'id':'Å'}",
+        "--format=consul        | `[{'key':'Å','value':'MQ=='}]\r\n` | 1",
+        "--format=tsv           | `Å\tö\r\n\r\n\t\r\n`               | ö",
+        "--text                 | `Å\tö\r\n`                         | ö"
+      })
+  void everyFormatIsReadWithAMarkOrAsksForUtf8(String options, String text, String value)
+      throws IOException {
+    assertEquals(2, load(text, ISO_8859_1, options));
+    assertTrue(told().contains("save it as UTF-8"), this::told);
+    assertEquals(Map.of(), stored());
+    for (String charset : new String[] {"UTF-8", "UTF-16LE", "UTF-16BE"}) {
+      store.values().clear();
+      assertEquals(0, load("\uFEFF" + text, Charset.forName(charset), options), this::told);
+      assertEquals(Map.of("%C3%85", value), stored());
+    }
+  }
+
+  @Test
+  void aWrongByteFarIntoTheFileEndsTheLoad() throws IOException {
+    assertEquals(1, load("a\t1\n" + "\n".repeat(100_000) + "b\tÅ\n", ISO_8859_1, "--format=tsv"));
+    assertTrue(told().contains("save it as UTF-8"), this::told);
+    assertEquals(Map.of("a", "1"), stored());
+  }
+
+  @Test
+  void theCellsOfASpreadsheetLoseTheirQuotes() throws IOException {
+    String text = "a\t\"say \"\"hi\"\"\"\t\t\r\t\t\r b \t'two\nlines'\rc\t\rd\t{'n':1}\tx\r";
+    assertEquals(0, load(text, UTF_8, "--text"), this::told);
+    assertEquals(Map.of("a", "say 'hi'", "b", "two\nlines", "c", "", "d", "{'n':1}\tx"), stored());
+  }
+
+  @Test
+  void withoutTheOptionATitleAndQuotesAreLoadedWithWarnings() throws IOException {
+    assertEquals(0, load("People\t\na\t'Hill, Tom'\nb\t'x'\n", UTF_8, "--format=tsv"), this::told);
+    assertEquals(Map.of("People", "", "a", "'Hill, Tom'", "b", "'x'"), stored());
+    assertTrue(told().contains("line 1 is loaded as a key with an empty value"), this::told);
+    assertTrue(told().contains("line 2 is loaded with its quotes"), this::told);
+  }
+
+  @Test
+  void linesThatEndWithOnlyCarriageReturnsAreNotTakenForOneValue() throws IOException {
+    assertEquals(2, load("a\t1\rb\t2\r", UTF_8, "--format=tsv"));
+    assertTrue(told().contains("add --text"), this::told);
+  }
+
+  private int load(String text, Charset charset, String options) throws IOException {
+    Path file = Files.writeString(folder.resolve("file"), text.replace('\'', '"'), charset);
+    return console.run("load %s -e %s %s".formatted(file, store.endpoint(), options).split(" "));
+  }
+
+  private String told() {
+    return console.out() + console.err();
+  }
+
+  private Map<String, String> stored() {
+    Map<String, String> values = new TreeMap<>();
+    store
+        .values()
+        .forEach(
+            (path, value) ->
+                values.put(
+                    path.replace("/v1/kv/", ""), new String(value, UTF_8).replace('"', '\'')));
+    return values;
+  }
+}
