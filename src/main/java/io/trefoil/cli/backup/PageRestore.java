@@ -8,15 +8,19 @@ import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.client.Workers;
+import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;
 import io.trefoil.cli.load.RecordPipeline;
 import io.trefoil.cli.load.RecordSource;
+import io.trefoil.core.model.ClusterVersion;
+import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.operation.IngestRequest;
 import io.trefoil.core.ring.Partitions;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,19 +46,58 @@ final class PageRestore {
   /// After so many refusals in a row, no more pages are tried. Each may have taken a timeout.
   private static final int MAX_REFUSALS = 2 * MAX_LANES;
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   private final long id = new SecureRandom().nextLong(1L << 59);
   private final ClusterRecords cluster;
   private final ClusterRecords.ClusterState state;
   private final LongAdder stored = new LongAdder();
   private final AtomicInteger refusals = new AtomicInteger();
 
-  PageRestore(ClusterRecords cluster, ClusterRecords.ClusterState state) {
+  private PageRestore(ClusterRecords cluster, ClusterRecords.ClusterState state) {
     this.cluster = cluster;
     this.state = state;
   }
 
+  /// A restore by pages, if the cluster is closed, empty and at rest.
+  ///
+  /// If a closed cluster is not, this first waits until its replicas are equal. An earlier restore
+  /// may have left keys at a single voter, where the search for surplus keys would miss them.
+  ///
+  /// @param patience how long to wait for that
+  static Optional<PageRestore> into(
+      ClusterRecords cluster, ClusterRecords.ClusterState state, Console console, Duration patience)
+      throws InterruptedException {
+    if (state.phase() != RestoreState.Phase.CLOSED || state.version() < ClusterVersion.BULK) {
+      return Optional.empty();
+    }
+    long end = System.nanoTime() + patience.toNanos();
+    for (boolean isFirst = true; ; isFirst = false) {
+      boolean mayWait = cluster.isHealing() && System.nanoTime() - end < 0;
+      var pages = new PageRestore(cluster, cluster.state());
+      if (pages.isAlone()) {
+        return Optional.of(pages);
+      }
+      if (!mayWait) {
+        console.message(
+            "the cluster has been written to or restarted, or lacks a node, so keys are written one by one");
+        return Optional.empty();
+      }
+      if (isFirst) {
+        console.message("waiting until the cluster is stable");
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /// Whether the cluster holds exactly the pages that it has confirmed with their checksums, so
+  /// that nothing needs to be read back.
+  boolean isConfirmed() {
+    return isAlone() && cluster.state().epoch() == state.epoch();
+  }
+
   /// Whether all voters take pages, and have stored nothing but those of this restore.
-  boolean isAlone() {
+  private boolean isAlone() {
     return cluster.ingest(id, List.of()) == PageResult.STORED_ALONE;
   }
 

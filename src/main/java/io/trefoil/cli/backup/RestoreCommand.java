@@ -26,12 +26,10 @@ import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +81,6 @@ public final class RestoreCommand extends ResultCommand {
 
   /// How many files are checked at a time.
   private static final int MAX_READERS = 4;
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   @Mixin private EndpointOptions nodes;
   @Mixin private CopyOptions options;
@@ -317,20 +313,9 @@ public final class RestoreCommand extends ResultCommand {
       }
       selection.prefixes().forEach(prefix -> cluster.announce("restore", prefix));
       Optional<PageRestore> pages =
-          isClosed && state.version() >= ClusterVersion.BULK
-              ? pagesIfEmpty(cluster, state)
-              : Optional.empty();
-      long epoch = pages.isPresent() ? cluster.state().epoch() : 0;
+          PageRestore.into(cluster, state, console, options.retryTimeout());
       write(run, pages);
-      // Voters have confirmed each page with a checksum, so only other writes need to be read back.
-      boolean isConfirmedByPages =
-          !verify
-              && pages.filter(PageRestore::isAlone).isPresent()
-              && cluster.state().epoch() == epoch;
-      if ((verify || open)
-          && !(isConfirmedByPages
-              ? reportComparison(pages.get().stored(), new LoadReport())
-              : verify(run, isClosed))) {
+      if ((verify || open) && !verify(run, isClosed, pages)) {
         setExitCode(ExitCode.REFUSED.code());
       } else if (open) {
         open(cluster, backup.manifest().origin(), state.origin(), descent);
@@ -340,30 +325,6 @@ public final class RestoreCommand extends ResultCommand {
         console.message(
             nodes.addedTo("the cluster is still closed; 'trefoil open' opens it as it is"));
       }
-    }
-  }
-
-  /// Pages need a closed cluster that is empty and at rest. If it is not, this first waits until
-  /// its replicas are equal: an earlier restore may have left keys at a single voter, where the
-  /// search for surplus keys would miss them.
-  private Optional<PageRestore> pagesIfEmpty(
-      ClusterRecords cluster, ClusterRecords.ClusterState state) throws InterruptedException {
-    var pages = new PageRestore(cluster, state);
-    long end = System.nanoTime() + options.retryTimeout().toNanos();
-    for (boolean isFirst = true; ; isFirst = false) {
-      boolean mayWait = cluster.isHealing() && System.nanoTime() - end < 0;
-      if (pages.isAlone()) {
-        return Optional.of(pages);
-      }
-      if (!mayWait) {
-        console.message(
-            "the cluster has been written to or restarted, or lacks a node, so keys are written one by one");
-        return Optional.empty();
-      }
-      if (isFirst) {
-        console.message("waiting until the cluster is stable");
-      }
-      Thread.sleep(POLL_INTERVAL);
     }
   }
 
@@ -453,8 +414,11 @@ public final class RestoreCommand extends ResultCommand {
 
   /// Whether all records are equal. Only a closed cluster can be expected to have the checksum of
   /// the backup, because it has no other keys and no other writers.
-  private boolean verify(RestoreRun run, boolean isClosed)
+  private boolean verify(RestoreRun run, boolean isClosed, Optional<PageRestore> pages)
       throws IOException, InterruptedException {
+    if (!verify && pages.isPresent() && pages.get().isConfirmed()) {
+      return reportComparison(pages.get().stored(), new LoadReport());
+    }
     long skipped = isClosed && checksum.count() > 0 ? run.compareChecksums(checksum) : 0;
     String task = skipped == 0 ? "Verifying" : "Verifying values that expire";
     LoadReport found =

@@ -20,7 +20,7 @@ final class CommitThread {
   /// The largest size of a group, because its writes are copied into native memory together.
   private static final long GROUP_BYTES = 16L << 20;
 
-  private static final int WRITE_BYTES = 256;
+  private static final long WRITE_BYTES = 256;
 
   /// Takes the groups that were committed.
   @FunctionalInterface

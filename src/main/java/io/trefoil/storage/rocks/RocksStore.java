@@ -389,12 +389,23 @@ public final class RocksStore implements Store {
 
   private void put(WriteBatch batch, RegisterWrite write) throws RocksDBException {
     switch (write) {
-      case RegisterWrite.Changed changed -> cacheUpdates.add(putRegister(batch, changed));
+      case RegisterWrite.Changed(
+              int partition,
+              Key key,
+              Indexed before,
+              Register register,
+              var row) -> {
+        byte[] name = RegisterKey.of(partition, key);
+        byte[] value = codecs.registers().encode().apply(register);
+        batch.put(name, value);
+        cacheUpdates.add(cache.update(name, value));
+        update(batch, partition, key, before, Indexed.of(register));
+        row.ifPresent(log::add);
+      }
       case RegisterWrite.Page(List<RegisterWrite.Changed> registers) -> {
         for (RegisterWrite.Changed each : registers) {
-          putRegister(batch, each);
+          put(batch, each);
         }
-        cacheUpdates.add(cache::clear);
       }
       case RegisterWrite.Collected(PartitionReplica replica, Key key, Indexed before) -> {
         byte[] name = RegisterKey.of(replica.partition(), key);
@@ -420,17 +431,6 @@ public final class RocksStore implements Store {
         }
       }
     }
-  }
-
-  /// Adds the new state of a register, and returns the update for the cache.
-  private Runnable putRegister(WriteBatch batch, RegisterWrite.Changed write)
-      throws RocksDBException {
-    byte[] name = RegisterKey.of(write.partition(), write.key());
-    byte[] value = codecs.registers().encode().apply(write.register());
-    batch.put(name, value);
-    update(batch, write.partition(), write.key(), write.before(), Indexed.of(write.register()));
-    write.row().ifPresent(log::add);
-    return cache.update(name, value);
   }
 
   /// Tells the index and the reclaimer that a register changes.

@@ -82,7 +82,8 @@ final class Turmoil extends PulsedNetwork {
         case RegisterWrite.Collected(PartitionReplica raised, Key key, _) ->
             new Disk(with(key, Register.EMPTY), Optional.of(raised));
         case RegisterWrite.Unlisted _ -> this;
-        case RegisterWrite.Page _ -> throw new AssertionError("nothing is restored here");
+        case RegisterWrite.Page _ ->
+            throw new AssertionError("without a change log, all copies are merged");
         case RegisterWrite.ReplicasChanged(var kept, var erased) ->
             new Disk(erased.isEmpty() ? registers : Map.of(), kept.stream().findFirst());
       };

@@ -149,6 +149,22 @@ class CommitLoopTest {
   }
 
   @Test
+  void aReadWaitsForThePageOfItsPartition() throws Exception {
+    store.closeGate();
+    var page =
+        new RegisterWrite.Page(List.of(new RegisterWrite.Changed(7, APPLE, Samples.register(2))));
+    commits.persist(1, new Write.OfRegister(page));
+    assertEquals(Optional.empty(), commits.peek(7, APPLE));
+    commits.fetch(2, 7, APPLE);
+    loop.runReady();
+    store.awaitCommit();
+    store.openGate();
+    loop.runUntil(() -> journal.lines().contains("fetched 2"));
+
+    assertEquals(List.of(Samples.register(2)), journal.registers());
+  }
+
+  @Test
   void whatIsWrittenAfterAnErasureIsReadAndNotThatItWasErased() throws Exception {
     store.closeGate();
     commits.persist(1, erasing(7));

@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Counts keys without listing them: it asks a quorum of each partition for a summary. If these are
@@ -107,12 +108,12 @@ public final class SummaryCounter {
   /// voters may have chosen records meanwhile.
   public void conclude(long number, ListingTurn turn) {
     Count count = open.remove(number);
-    List<Integer> uncounted =
-        new ArrayList<>(IntStream.range(count.request.from(), count.request.to()).boxed().toList());
+    Set<Integer> uncounted = new TreeSet<>();
+    IntStream.range(count.request.from(), count.request.to()).forEach(uncounted::add);
     long keys = 0;
     long bytes = 0;
     for (Summary summary : count.senders.keySet()) {
-      Integer partition = summary.partition();
+      int partition = summary.partition();
       if (count.epoch == directory.epoch()
           && uncounted.contains(partition)
           && Quorum.isMet(
@@ -122,6 +123,6 @@ public final class SummaryCounter {
         bytes += summary.bytes();
       }
     }
-    turn.reply(count.requestNumber, new Outcome.Counted(keys, bytes, uncounted));
+    turn.reply(count.requestNumber, new Outcome.Counted(keys, bytes, List.copyOf(uncounted)));
   }
 }

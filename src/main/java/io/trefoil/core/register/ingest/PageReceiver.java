@@ -3,21 +3,23 @@ package io.trefoil.core.register.ingest;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.InitialValue;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.register.protocol.ClusterDirectory;
-import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage.Ingest;
 import io.trefoil.core.register.protocol.RegisterMessage.Ingested;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.protocol.RegisterWrite.Changed;
+import io.trefoil.core.register.replica.Marks;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterStore;
 import io.trefoil.core.register.replica.ReplicaTable;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -57,21 +59,19 @@ public final class PageReceiver {
 
   private boolean isDiskFull;
 
-  /// @param recovered the replicas that were on the disk at the start
   public PageReceiver(
       ClusterDirectory directory,
       ReplicaTable replicas,
       RegisterStore store,
       PendingKeys pending,
-      List<PartitionReplica> recovered,
+      Marks marks,
       Set<Rule> rules) {
     this.directory = directory;
     this.replicas = replicas;
     this.store = store;
     this.pending = pending;
     this.rules = rules;
-    this.marks = new Marks(recovered);
-    store.listen(marks);
+    this.marks = marks;
   }
 
   /// Stores a page, or refuses it. There is no answer while the page has to wait for a lease, for
@@ -104,7 +104,7 @@ public final class PageReceiver {
                         value.key(),
                         value.acceptedIn(page.ballot())))
             .toList();
-    if (!marks.areNew(registers) && rules.contains(Rule.INGEST_ABOVE_MARKS)) {
+    if (!areNew(registers) && rules.contains(Rule.INGEST_ABOVE_MARKS)) {
       answer(from, page, false, turn);
       return;
     }
@@ -125,6 +125,13 @@ public final class PageReceiver {
           answer(from, page, true, later);
         },
         turn);
+  }
+
+  /// Whether all keys are above their marks, and none occurs twice.
+  private boolean areNew(List<Changed> registers) {
+    Set<Key> seen = new LinkedHashSet<>();
+    return registers.stream()
+        .allMatch(each -> marks.isNew(each.partition(), each.key()) && seen.add(each.key()));
   }
 
   private long storedBy(long restore) {
@@ -151,10 +158,9 @@ public final class PageReceiver {
     filling.clear();
   }
 
-  /// Call this for every map, also the one at the start.
+  /// No page is taken after the opening.
   public void mapAdopted(RegisterTurn turn) {
-    if (directory.partitions() > 0 && !directory.isClosed()) {
-      marks.opened();
+    if (!directory.isClosed()) {
       pagesEnded(turn);
     }
   }

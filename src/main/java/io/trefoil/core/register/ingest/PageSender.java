@@ -92,8 +92,9 @@ public final class PageSender {
     var page = new OpenPage(requestNumber, turn.nanos());
     Ballot ballot = Ballot.initial(random.nextLong(), clock.wallMillis(turn.now()));
     Map<NodeId, List<InitialValue>> others = partsOf(request.values());
-    Map<NodeId, List<InitialValue>> own =
-        others.containsKey(self) ? Map.of(self, others.remove(self)) : Map.of();
+    Map<NodeId, List<InitialValue>> own = new LinkedHashMap<>(others);
+    own.keySet().removeIf(voter -> !voter.equals(self));
+    others.remove(self);
     boolean isFenced = rules.contains(Rule.INGEST_UNDER_ONE_MAP);
     for (var parts : isFenced ? List.of(voters, others, own) : List.of(own, others)) {
       long number = random.nextLong();

@@ -42,7 +42,7 @@ public sealed interface RegisterWrite {
     }
   }
 
-  /// Stores the registers of a page of a restore. None of their keys has had a register.
+  /// Stores a page of a restore or of a copy. None of its keys has had a register.
   record Page(List<Changed> registers) implements RegisterWrite {}
 
   /// Removes a register that is no longer needed: a tombstone that all voters hold, or an expired

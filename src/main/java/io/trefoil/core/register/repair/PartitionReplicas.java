@@ -2,6 +2,7 @@ package io.trefoil.core.register.repair;
 
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
@@ -13,6 +14,7 @@ import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.register.replica.DisplacedValues;
 import io.trefoil.core.register.replica.IdempotencyTable;
+import io.trefoil.core.register.replica.Marks;
 import io.trefoil.core.register.replica.PendingKeys;
 import io.trefoil.core.register.replica.RegisterCache.Entry;
 import io.trefoil.core.register.replica.RegisterStore;
@@ -22,7 +24,9 @@ import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Creates, fills and erases this node's replicas of whole partitions. The map decides which
@@ -62,6 +66,7 @@ public final class PartitionReplicas {
   private final IdempotencyTable idempotencyTable;
   private final Proposer proposer;
   private final DisplacedValues displaced;
+  private final Marks marks;
   private final ArrayDeque<Long> durableRequestIds = new ArrayDeque<>();
   private final List<Stalled> stalled = new ArrayList<>();
 
@@ -73,7 +78,9 @@ public final class PartitionReplicas {
       PendingKeys pending,
       IdempotencyTable idempotencyTable,
       Proposer proposer,
-      DisplacedValues displaced) {
+      DisplacedValues displaced,
+      Marks marks) {
+    this.marks = marks;
     this.displaced = displaced;
     this.proposer = proposer;
     this.directory = directory;
@@ -120,6 +127,7 @@ public final class PartitionReplicas {
     for (int partition : change.erased()) {
       store.erase(partition);
     }
+    marks.mapAdopted(directory);
     for (int partition = 0; partition < directory.partitions(); partition++) {
       boolean votes = replicaTable.votesIn(partition);
       if (!votes || change.erased().contains(partition)) {
@@ -168,7 +176,6 @@ public final class PartitionReplicas {
             partition, requestId, store.erasuresOf(partition), directory.replicaSet(partition));
     Optional<PartitionReplica> replica = replicaTable.of(partition);
     if (replica.isPresent()) {
-      merge.open += entries.size();
       if (PartitionReplica.raises(floor, replica.get().floor())) {
         merge.open++;
         PartitionReplica raised = replicaTable.raise(partition, floor);
@@ -177,9 +184,47 @@ public final class PartitionReplicas {
             _ -> finish(merge),
             turn);
       }
-      entries.forEach(stored -> merge(stored, merge, turn));
+      List<StoredRegister> others = ingestNew(entries, merge, turn);
+      merge.open += others.size();
+      others.forEach(stored -> merge(stored, merge, turn));
     }
     finish(merge);
+  }
+
+  /// Writes the registers whose keys this replica has never had, all at once. There is nothing to
+  /// merge them with. A new voter gets nearly all of its data this way.
+  ///
+  /// @return the other registers
+  private List<StoredRegister> ingestNew(
+      List<StoredRegister> entries, Merge merge, RegisterTurn turn) {
+    if (store.logsCopies(merge.partition)) {
+      return entries;
+    }
+    Map<Key, RegisterWrite.Changed> page = new LinkedHashMap<>();
+    List<StoredRegister> others = new ArrayList<>();
+    for (StoredRegister stored : entries) {
+      Key key = stored.key();
+      var write = new RegisterWrite.Changed(merge.partition, key, stored.register());
+      if (marks.isNew(merge.partition, key)
+          && !store.isLoading(key)
+          && page.putIfAbsent(key, write) == null) {
+        noteCopy(key, Register.EMPTY, stored.register(), merge, turn);
+      } else {
+        others.add(stored);
+      }
+    }
+    if (!page.isEmpty()) {
+      merge.open++;
+      store.ingest(new RegisterWrite.Page(List.copyOf(page.values())), _ -> finish(merge), turn);
+    }
+    return others;
+  }
+
+  private void noteCopy(Key key, Register ours, Register merged, Merge merge, RegisterTurn turn) {
+    idempotencyTable.copied(key, ours, merged, turn.now());
+    if (isNewValue(merged, ours) && !isChosenOnceCopied(merge)) {
+      pending.doubt(merge.partition, turn.nanos());
+    }
   }
 
   /// Installs one register of a page, or stalls it. This runs again after the local register is
@@ -225,10 +270,7 @@ public final class PartitionReplicas {
       proposer.rewrite(stored.key(), turn);
     } else {
       if (!merged.equals(entry.latest)) {
-        idempotencyTable.copied(stored.key(), entry.latest, merged, turn.now());
-        if (isNewValue(merged, entry.latest) && !isChosenOnceCopied(merge)) {
-          pending.doubt(merge.partition, turn.nanos());
-        }
+        noteCopy(stored.key(), entry.latest, merged, merge, turn);
         store.install(entry, merged, turn);
         store.resize(entry);
       }
