@@ -50,6 +50,8 @@ class ByNameTest {
           // An application registers its own classes. The command line stores no objects.
           "client.ValueCodec.decode -> ObjectReader.readValue",
           "client.ValueCodec.encode -> ObjectMapper.writeValueAsBytes",
+          // UTF-8 or UTF-16, which every native executable has.
+          "files.TextFile.append -> Charset.forName",
           // No body.
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).
@@ -60,7 +62,9 @@ class ByNameTest {
           "api.http.SharedBody.response -> Response.ok",
           "api.http.ProblemAnswers.of -> ResponseBuilder.entity",
           "api.kv.BatchFormat.response -> Response.ok",
-          "api.snapshot.SnapshotResource.page -> Response.ok",
+          "api.snapshot.IngestResource.answer -> Response.ok",
+          "api.snapshot.SnapshotResource.binary -> Response.ok",
+          "api.snapshot.SnapshotResource.json -> Response.ok",
           "api.snapshot.SnapshotResource.taken -> Response.ok",
           // Maps and lists.
           "api.http.BoundedJson.parse -> ObjectMapper.readValue",

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -95,7 +96,10 @@ public record DeclaredSetting(String key, Method method) {
       // A share. Helm's --set makes a text of it.
       schema.putArray("type").add("number").add("string");
       addBounds(schema.put("pattern", "^(0(\\.[0-9]+)?|1(\\.0+)?)$"));
-    } else if (type == int.class || type == long.class || type == OptionalInt.class) {
+    } else if (type == int.class
+        || type == long.class
+        || type == OptionalInt.class
+        || type == OptionalLong.class) {
       addBounds(schema.put("type", "integer"));
     } else {
       schema.put("type", type == boolean.class ? "boolean" : "string");
