@@ -64,7 +64,7 @@ record CsvHeader(int line, int offset, char separator, List<String> names) {
   private static Optional<CsvHeader> at(String head, int line, int offset, char separator) {
     try (var rows = new CsvRows(new StringReader(head.substring(offset)), separator, line)) {
       List<String> names =
-          rows.next().stream().map(String::strip).filter(name -> !name.isEmpty()).toList();
+          rows.next().stream().map(CsvRows::nameIn).filter(name -> !name.isEmpty()).toList();
       return Optional.of(new CsvHeader(line, offset, separator, names))
           .filter(_ -> rows.line() == line);
     } catch (IOException _) {

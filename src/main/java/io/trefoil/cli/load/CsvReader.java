@@ -41,7 +41,7 @@ final class CsvReader extends DocumentReader {
     CsvHeader header = CsvHeader.in(head, layout);
     var _ = in.skip(header.offset());
     rows = new CsvRows(limited(in), header.separator(), header.line());
-    columns = rows.next().stream().map(String::strip).toList();
+    columns = rows.next().stream().map(CsvRows::nameIn).toList();
     if (!columns.contains(layout.field())) {
       columns = columns.stream().map(name -> inCaseOf(layout.field(), name)).toList();
       warnings.accept(
@@ -108,7 +108,7 @@ final class CsvReader extends DocumentReader {
     List<String> names = new ArrayList<>();
     for (String cell : cells) {
       // Behind a byte order mark, the parser has left the quotes in place.
-      String text = TsvReader.withoutMark(cell).replace("\"", "").strip();
+      String text = CsvRows.nameIn(TsvReader.withoutMark(cell).replace("\"", ""));
       Optional<String> name =
           missing.contains(text)
               ? Optional.of(text)

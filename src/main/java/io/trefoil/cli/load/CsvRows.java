@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Reads rows of cells as spreadsheets write them (RFC 4180). It drops the spaces around a cell,
 /// except within quotes, and skips rows whose cells are all empty.
 final class CsvRows implements Closeable {
 
   private static final CsvFactory CSV = new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES);
+
+  private static final Pattern SPACES_AT_ENDS =
+      Pattern.compile("^[\\h\\s]++|(?<![\\h\\s])[\\h\\s]++$");
 
   private final JsonParser parser;
   private long line;
@@ -54,6 +58,11 @@ final class CsvRows implements Closeable {
   /// The line on which the last row began.
   long line() {
     return line;
+  }
+
+  /// A cell of a header as a name: without spaces of any kind at its ends.
+  static String nameIn(String cell) {
+    return SPACES_AT_ENDS.matcher(cell).replaceAll("");
   }
 
   /// The number of cells up to the last one that is not empty.

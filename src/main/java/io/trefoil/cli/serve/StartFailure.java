@@ -26,6 +26,8 @@ final class StartFailure {
       Pattern.compile(
           "The config property (\\S+) with the config value \"(.*)\" threw an Exception whilst"
               + " being converted (.*)");
+  private static final Pattern EMPTY_VALUE =
+      Pattern.compile(".*The config property (\\S+) is defined as the empty String.*");
   private static final Pattern UNKNOWN_KEY =
       Pattern.compile("(\\S+) in .* does not map to any root");
 
@@ -103,6 +105,10 @@ final class StartFailure {
     Matcher value = WRONG_VALUE.matcher(text);
     if (value.matches()) {
       return value.group(1) + " is \"" + value.group(2) + "\": " + value.group(3);
+    }
+    Matcher empty = EMPTY_VALUE.matcher(text);
+    if (empty.matches()) {
+      return empty.group(1) + " has no value; give it one, or remove it";
     }
     Matcher key = UNKNOWN_KEY.matcher(text);
     return key.matches() ? key.group(1) + " is not a setting; check its spelling" : text;

@@ -35,6 +35,9 @@ final class SettingsFile {
               "[=:].*(trefoil|quarkus)\\.[\\w.-]+\\h*=",
               "has another setting in its value; give each a line, without a backslash at its end"),
           mistake(
+              "^[^=:]+[=:]\\h*~(/|$)",
+              "has ~ for a folder, which only a shell knows; write the full path, or ./~ for a folder of that name"),
+          mistake(
               "^trefoil\\..*(?<!\\\\)\\\\[a-tv-zA-Z]", "has a single backslash; write it twice"));
 
   private final Path path;

@@ -45,6 +45,7 @@ class SavedFilesTest {
         "'id'|'name'\r\n'1'|'Åsa'\r\n2|Tom\r\n",
         "sep=;\nid;name\n1;Åsa\n2;Tom\n",
         "ID,NAME\n1,Åsa\n2,Tom\n",
+        "id\u00a0,\u00a0name\n1,Åsa\n2,Tom\n",
         "id , name\n1, Åsa \n 2 , 'Tom' \n",
         "id,name\n1,Åsa\nid,name\n2,Tom\n",
         "id,name\n1,Åsa\n\uFEFF'ID','Name',\n2,Tom,\n",

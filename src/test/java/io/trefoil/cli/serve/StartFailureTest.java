@@ -52,6 +52,8 @@ class StartFailureTest {
                 + " io.trefoil.runtime.settings.TrefoilSettings$Engine,"
                 + " allowed values: rocksdb,memory",
             "SRCFG00050: trefoil.peer.hots in SysPropConfigSource does not map to any root",
+            "java.util.NoSuchElementException: SRCFG00040: The config property trefoil.log.json is"
+                + " defined as the empty String (\"\") which the following Converter considered to be null",
             "SRCFG00014: trefoil.x is required");
     assertEquals(
         List.of(
@@ -59,6 +61,7 @@ class StartFailureTest {
             "trefoil.storage.engine is \"paper\": Cannot convert paper, allowed values:"
                 + " rocksdb,memory",
             "trefoil.peer.hots is not a setting; check its spelling",
+            "trefoil.log.json has no value; give it one, or remove it",
             "trefoil.x is required"),
         StartFailure.messages(problems));
   }

@@ -99,6 +99,7 @@ class SettingsFileTest {
         RESTORE + "=true # for the restore | " + RESTORE + " has a comment",
         DATA + "=\"12\"                  | in quotes",
         DATA + "=12trefoil.lease=3s      | another setting in its value",
+        DATA + "=~/12                    | only a shell knows",
         DATA + "=12\\new                 | single backslash",
         DATA + "=12\\users               | single backslash",
         "trefoil.node.name=12                       | has another value in line 2"
