@@ -3,6 +3,7 @@ package io.trefoil.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.RuleTest;
@@ -65,6 +66,12 @@ class RestorePagesTest {
     Key key = keys(3).getLast();
     var found = (Outcome.Found) bulk.ask(0, Request.of(Cluster.get(key)));
     var version = found.record().orElseThrow().version();
+    assertNotEquals(
+        version,
+        ((Outcome.Found) bulk.ask(0, Request.of(Cluster.get(keys(3).getFirst()))))
+            .record()
+            .orElseThrow()
+            .version());
     var change = Cluster.put(key, "newer", new Condition.VersionIn(List.of(version)));
     var done = assertInstanceOf(Outcome.Done.class, bulk.ask(0, Request.of(change)));
     assertTrue(done.version().fencingToken() > version.fencingToken());

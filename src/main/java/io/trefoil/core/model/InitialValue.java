@@ -11,8 +11,10 @@ import java.util.zip.CRC32C;
 /// @param expiresAtMillis as in [Record]
 public record InitialValue(Key key, Value value, long expiresAtMillis) {
 
-  /// The register of a voter that has taken this value in a page with that ballot.
-  public Register acceptedIn(Ballot ballot) {
+  /// The register of a voter that has taken this value in a page with that ballot. Each key gets a
+  /// draw of its own, so that no two have the same ETag.
+  public Register acceptedIn(Ballot page) {
+    Ballot ballot = Ballot.initial(page.draw() ^ key.hash(), page.millis());
     return Register.accepting(
         ballot, new Record(new Version(ballot), Optional.of(value), expiresAtMillis));
   }
