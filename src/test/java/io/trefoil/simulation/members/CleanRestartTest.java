@@ -140,17 +140,16 @@ class CleanRestartTest {
 
   /// The saved sums also outlive the two changes of the voters.
   @Test
-  void eachReplicaOfALostNodeCostsOneScanAndEachKeyOneRead() {
+  void eachReplicaOfALostNodeCostsOneScanAndNoKeyARead() {
     fill(1, 5, Rule.ALL);
     stop(0, 1, 2, 3, 4);
     start();
     int lost = cluster.node(4).registers().held().cardinality();
-    int keys = (int) cluster.node(4).registers().keys();
     pages = 0;
     loads = 0;
     cluster.crash(4);
     awaitStable();
-    assertEquals(List.of(lost, keys), List.of(pages, loads));
+    assertEquals(List.of(lost, 0), List.of(pages, loads));
     assertEquals(
         3 * KEYS,
         IntStream.range(0, 4).mapToLong(host -> cluster.node(host).registers().keys()).sum());

@@ -14,6 +14,7 @@ import io.trefoil.core.node.Node;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
+import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.runtime.view.Readiness;
 import io.trefoil.simulation.Cluster;
 import io.trefoil.simulation.DataLossGuard;
@@ -106,11 +107,18 @@ class JoinTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aNodeWithAWipedDiskJoinsUnderItsOldName(long seed) {
-    found(settings(seed, 3, 3));
+    found(settings(seed, 3, 3).with(new CopyPolicy(2_000, 100, Duration.ofHours(1))));
+    write();
     cluster.world.apply(new Fault.Wipe(2));
-    awaitHalf(2);
+    cluster.await(LONG, "it joins", () -> cluster.node(2).join().isPresent());
     assertEquals(64, join(2).share());
-    assertTrue(cluster.node(0).maps().summary().underReplicated() > 0);
+    cluster.await(
+        LONG,
+        "it has half of its data",
+        () -> {
+          assertTrue(cluster.node(0).maps().summary().underReplicated() > 0);
+          return cluster.node(2).registers().keys() >= 50;
+        });
 
     cluster.await(LONG, "it is ready", () -> cluster.node(2).isReady());
     assertEquals(64, held(2));

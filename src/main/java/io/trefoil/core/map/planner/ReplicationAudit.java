@@ -107,12 +107,17 @@ public final class ReplicationAudit {
 
   /// Whether as many voters are alive as there should be replicas, apart from those that reported
   /// an incomplete replica. A voter that has not reported yet is not known to lack anything.
-  /// Neither is one that only compares its replica again, as all voters do during every move.
+  /// Neither is one that only compares its replica again, as all voters do during every move. But a
+  /// voter that has joined in this epoch began with nothing.
   private boolean hasEnoughReplicas(int partition, ReplicaSet set) {
     int replicas = 0;
     for (NodeId node : set.all()) {
-      replicas +=
-          snapshot.isAlive(node) && !reports.isLacking(node, partition, set.epoch()) ? 1 : 0;
+      boolean isNew = !set.old().contains(node) && set.since(node) == set.epoch();
+      boolean hasReplica =
+          isNew
+              ? reports.isComplete(node, partition, set.epoch())
+              : !reports.isLacking(node, partition, set.epoch());
+      replicas += snapshot.isAlive(node) && hasReplica ? 1 : 0;
     }
     return replicas >= Math.max(set.old().size(), targets.get(partition).size());
   }
