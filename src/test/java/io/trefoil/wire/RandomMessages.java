@@ -413,7 +413,7 @@ public final class RandomMessages {
               values.bits(),
               values.count(1),
               Ballot.initial(values.bits(), values.below(1 << 30)),
-              List.of(new InitialValue(values.key(), Value.of(new byte[3]), values.millis(0))));
+              List.of(new InitialValue(values.key(), Value.of(new byte[3]), values.bits() >>> 1)));
       case RegisterMessage.Ingest _ ->
           new RegisterMessage.Ingested(
               values.bits(), values.coin(), (int) values.bits(), values.coin());

@@ -46,9 +46,15 @@ public final class ValueJson {
     return expiresAtMillis == 0 ? json : json.put("expires", expiryText(expiresAtMillis));
   }
 
-  /// An expiry in RFC 3339. That ends with the year 9999, which stands for all later times too.
+  /// An expiry in RFC 3339.
   static String expiryText(long expiresAtMillis) {
-    return Instant.ofEpochMilli(Math.min(expiresAtMillis, END_OF_9999_MILLIS)).toString();
+    return Instant.ofEpochMilli(shownExpiry(expiresAtMillis)).toString();
+  }
+
+  /// An expiry as all answers have it. RFC 3339 ends with the year 9999, which stands for all later
+  /// times too.
+  public static long shownExpiry(long expiresAtMillis) {
+    return Math.min(expiresAtMillis, END_OF_9999_MILLIS);
   }
 
   /// Adds a value to an object.

@@ -44,9 +44,6 @@ public class IngestResource {
   /// Enough for the largest value behind 512 KiB of others.
   private static final int MAX_BYTES = 2 << 20;
 
-  /// Later times than this, in the year 9999, cannot be shown.
-  private static final long MAX_EXPIRY_MILLIS = 253_402_300_799_000L;
-
   private final KeyService service;
   private final int valueBytes;
 
@@ -105,10 +102,8 @@ public class IngestResource {
     if (record.getValue().size() > valueBytes) {
       throw ValueBody.tooLarge(valueBytes);
     }
-    if (record.getContentType().isBlank()
-        || Long.compareUnsigned(record.getExpiresAtMillis(), MAX_EXPIRY_MILLIS) > 0) {
-      throw ProblemException.badRequest(
-          "A record has no media type, or expires after the year 9999.");
+    if (record.getContentType().isBlank() || record.getExpiresAtMillis() < 0) {
+      throw ProblemException.badRequest("A record has no media type, or an expiry above 2^63 - 1.");
     }
     String type = ValueBody.requireMediaType("A record's media type", record.getContentType());
     return new InitialValue(

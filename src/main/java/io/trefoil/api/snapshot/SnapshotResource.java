@@ -160,7 +160,7 @@ public class SnapshotResource {
                       .setContentType(value.contentType())
                       .setValue(UnsafeByteOperations.unsafeWrap(value.bytes()))
                       .setEtag(record.version().tag())
-                      .setExpiresAtMillis(record.expiresAtMillis()));
+                      .setExpiresAtMillis(ValueJson.shownExpiry(record.expiresAtMillis())));
             });
     page.rest().map(SnapshotRequest.Read::from).ifPresent(body::setNextFrom);
     page.rest().flatMap(SnapshotRequest.Read::after).map(Key::text).ifPresent(body::setNextAfter);

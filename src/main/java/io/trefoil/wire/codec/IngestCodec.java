@@ -43,10 +43,13 @@ final class IngestCodec {
   }
 
   private static InitialValue value(ProtoReader in) throws UndecodableException {
-    return new InitialValue(
-        in.key(RegisterProto.InitialValue.KEY_FIELD_NUMBER),
-        ModelCodec.value(in.message(RegisterProto.InitialValue.VALUE_FIELD_NUMBER)),
-        ModelCodec.millis(in.varint(RegisterProto.InitialValue.EXPIRES_AT_MILLIS_FIELD_NUMBER)));
+    var value =
+        new InitialValue(
+            in.key(RegisterProto.InitialValue.KEY_FIELD_NUMBER),
+            ModelCodec.value(in.message(RegisterProto.InitialValue.VALUE_FIELD_NUMBER)),
+            in.varint(RegisterProto.InitialValue.EXPIRES_AT_MILLIS_FIELD_NUMBER));
+    unless(value.expiresAtMillis() >= 0, "expiry");
+    return value;
   }
 
   static void encode(ProtoWriter out, int field, Ingested answer) {
