@@ -158,7 +158,7 @@ public final class PageReceiver {
     filling.clear();
   }
 
-  /// No page is taken after the opening.
+  /// The opening ends the pages, so their partitions are compared at once.
   public void mapAdopted(RegisterTurn turn) {
     if (!directory.isClosed()) {
       pagesEnded(turn);
