@@ -3,6 +3,7 @@ package io.trefoil.processes;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.restassured.RestAssured;
@@ -84,6 +85,16 @@ class PackagedIT {
     assertEquals(1, runIn("cd '" + folder + "'; exec \"$@\"", "serve", "--http-port=0"));
     assertTrue(
         err().contains("await-restore is \"ture\": it must be true or false (line 2"), err());
+  }
+
+  @Test
+  void aMisspeltSettingOfQuarkusStopsTheStart() throws Exception {
+    Path file = Files.createDirectory(folder.resolve("config")).resolve("application.properties");
+    Files.writeString(file, "quarkus.log.level=ERROR\n%prod.quarkus.http.hots=127.0.0.1\n");
+    assertEquals(1, runIn("cd '" + folder + "'; exec \"$@\"", "serve", "--http-port=0"));
+    assertTrue(
+        err().contains("quarkus.http.hots is not a setting; check its spelling (line 2"), err());
+    assertFalse(Files.exists(folder.resolve("data")));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.runtime.NodeFacade;
 import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.runtime.settings.UnknownNames;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -38,6 +39,7 @@ public class ServeApplication implements QuarkusApplication {
 
   @Override
   public int run(String... arguments) {
+    UnknownNames.check();
     warmUp.start();
     launcher.start();
     boolean json = List.of(arguments).contains(JSON);

@@ -13,6 +13,7 @@ import io.trefoil.runtime.host.NodeLauncher;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.SeedResolver;
 import io.trefoil.runtime.settings.SettingsSource;
+import io.trefoil.runtime.settings.UnknownNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,7 @@ public final class ServeCommand extends ResultCommand {
       throw new CommandFailedException(
           ExitCode.REFUSED, SettingsSource.withLine(wrong.getMessage()));
     }
+    UnknownNames.collect();
     SeedResolver.disableJavaCache();
     if (stopWith != null) {
       stopWithProcess(stopWith);

@@ -76,9 +76,8 @@ final class SettingsFile {
 
   /// Adds the line of a setting to a message, if the file has that setting.
   String withLine(String name, String message) {
-    return numbers.containsKey(name)
-        ? message.replaceFirst("\\.?$", "") + where(numbers.get(name)) + "."
-        : message;
+    Integer number = numbers.getOrDefault("%prod." + name, numbers.get(name));
+    return number == null ? message : message.replaceFirst("\\.?$", "") + where(number) + ".";
   }
 
   private void add(String line, int number) throws IOException {

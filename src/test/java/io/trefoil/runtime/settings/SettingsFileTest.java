@@ -135,6 +135,20 @@ class SettingsFileTest {
         SettingsSource.withLine(RESTORE + " is wrong."));
   }
 
+  @ParameterizedTest
+  @CsvSource({"TRUE,true", "yes,true", "On,true", "1,true", "no,false", "OFF,false", "0,false"})
+  void aSwitchHasTheUsualSpellings(String text, boolean value) throws IOException {
+    Files.writeString(file, RESTORE + "=" + text);
+    assertEquals(value, config().getValue(RESTORE, Boolean.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"y", "n", "2", "-1", "ja", "enabled", "true,false", "true;"})
+  void aSwitchHasNoOtherSpelling(String text) throws IOException {
+    Files.writeString(file, RESTORE + "=" + text);
+    assertThrows(IllegalArgumentException.class, () -> config().getValue(RESTORE, boolean.class));
+  }
+
   private static SmallRyeConfig config() {
     return new SmallRyeConfigBuilder()
         .addDefaultSources()
