@@ -9,6 +9,7 @@ import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The command line behind a proxy that wants credentials and serves nodes under a path.
 class BehindProxyTest {
@@ -68,6 +71,17 @@ class BehindProxyTest {
     assertEquals(0, put(file));
 
     assertEquals("/store/v1/kv/a " + SECRET + " blue", seen.join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aTokenFileMayHaveAByteOrderMark(String charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("t"), "\uFEFFabc\r\n", Charset.forName(charset));
+    String endpoint = "localhost:" + proxy.getAddress().getPort();
+
+    assertEquals(0, captured.run("put", "a", "1", "-e", endpoint, "--token-file=" + file));
+
+    assertEquals("/v1/kv/a Bearer abc null", seen.join());
   }
 
   /// In a Java of its own, which reads its host names and its rules for headers only once.

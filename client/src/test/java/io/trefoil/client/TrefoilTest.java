@@ -50,7 +50,7 @@ class TrefoilTest extends StandIns {
     store.put("k", "v");
     assertEquals(List.of("Bearer old", "Bearer new"), node.headers("Authorization"));
 
-    Files.writeString(file, "third");
+    Files.writeString(file, "\uFEFFthird\r\n");
     StandIn.await(
         () -> store.get("k").isPresent() && node.headers("Authorization").contains("Bearer third"));
   }

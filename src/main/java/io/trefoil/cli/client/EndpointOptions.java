@@ -26,7 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -115,10 +117,8 @@ public final class EndpointOptions {
   /// @throws CommandFailedException if a file is wrong
   public List<String> headers() {
     List<String> headers = new ArrayList<>(ofHeaderFile());
-    checked(
-            () ->
-                tokenVariable().or(() -> file(tokenFile, "token-file").map(Credentials::readToken)))
-        .ifPresent(token -> headers.addAll(List.of("Authorization", "Bearer " + token)));
+    tokenVariable().ifPresent(token -> headers.addAll(List.of("Authorization", "Bearer " + token)));
+    headers.addAll(ofTokenFile());
     return headers;
   }
 
@@ -172,7 +172,7 @@ public final class EndpointOptions {
     }
     boolean hasToken =
         tokenVariable().isPresent()
-            || file(tokenFile, "token-file").isPresent()
+            || tokenFile().isPresent()
             || checked(() -> new Credentials(ofHeaderFile(), Optional.empty(), Optional.empty()))
                 .areSecret();
     return checked(
@@ -218,6 +218,28 @@ public final class EndpointOptions {
     return tokenFile == null ? profile().token() : Optional.empty();
   }
 
+  private Optional<Path> tokenFile() {
+    return file(tokenFile, "token-file").filter(_ -> tokenVariable().isEmpty());
+  }
+
+  private List<String> ofTokenFile() {
+    return checked(() -> tokenFile().map(HeaderFile::ofToken).orElse(List.of()));
+  }
+
+  /// Reads the headers of a file again whenever they are asked for. A pipe can be read only once,
+  /// and an empty file is being replaced.
+  private static Supplier<List<String>> renewed(
+      List<String> first, Optional<Path> file, Function<Path, List<String>> reader) {
+    var latest = new AtomicReference<>(first);
+    return () -> {
+      file.filter(Files::isRegularFile)
+          .map(reader)
+          .filter(read -> !read.isEmpty())
+          .ifPresent(latest::set);
+      return latest.get();
+    };
+  }
+
   private Optional<Path> file(Path option, String name) {
     return option == null ? profile().file(name) : Optional.of(option);
   }
@@ -247,18 +269,10 @@ public final class EndpointOptions {
   public TrefoilBuilder builder() {
     TrefoilBuilder builder =
         Trefoil.builder().timeout(timeout()).endpoints(endpoints()).routing(false).binding(binding);
-    var latest = new AtomicReference<>(ofHeaderFile());
-    Optional<Path> renewable = file(headerFile, "header-file").filter(Files::isRegularFile);
-    builder.headers(
-        () -> {
-          renewable.map(HeaderFile::read).filter(read -> !read.isEmpty()).ifPresent(latest::set);
-          return latest.get();
-        });
-    checked(
-        () ->
-            tokenVariable()
-                .map(builder::token)
-                .or(() -> file(tokenFile, "token-file").map(builder::tokenFile)));
+    var headers = renewed(ofHeaderFile(), file(headerFile, "header-file"), HeaderFile::read);
+    var token = renewed(ofTokenFile(), tokenFile(), HeaderFile::ofToken);
+    builder.headers(() -> Stream.concat(headers.get().stream(), token.get().stream()).toList());
+    tokenVariable().ifPresent(builder::token);
     tls().map(ClientTls::context).ifPresent(builder::sslContext);
     return builder;
   }

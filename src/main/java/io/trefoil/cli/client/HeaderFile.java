@@ -26,7 +26,7 @@ final class HeaderFile {
   static List<String> read(Path file) {
     List<String> headers = new ArrayList<>();
     int number = 0;
-    for (String line : lines(file)) {
+    for (String line : textOf(file).lines().toList()) {
       number++;
       if (!line.isBlank() && !line.startsWith("#")) {
         Matcher header = HEADER.matcher(line.strip());
@@ -45,9 +45,16 @@ final class HeaderFile {
     return headers;
   }
 
-  private static List<String> lines(Path file) {
+  /// The header for the token in a file.
+  ///
+  /// @throws IllegalArgumentException if the file cannot be read or has no token
+  static List<String> ofToken(Path file) {
+    return List.of("Authorization", "Bearer " + Credentials.tokenIn(file, textOf(file)));
+  }
+
+  private static String textOf(Path file) {
     try {
-      return TextFile.read(file).lines().toList();
+      return TextFile.read(file);
     } catch (IOException e) {
       throw new IllegalArgumentException(FileErrors.message(file, e), e);
     }

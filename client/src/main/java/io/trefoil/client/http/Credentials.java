@@ -74,21 +74,26 @@ public final class Credentials {
   }
 
   /**
-   * Reads a token from a file that contains nothing else, apart from white space around it.
+   * Reads a token from a file that contains nothing else, apart from white space and a byte order
+   * mark.
    *
    * @throws IllegalArgumentException if the file cannot be read or has no token
    */
   public static String readToken(Path file) {
     try {
-      String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
-      if (!TOKEN.matcher(text).matches()) {
-        throw new IllegalArgumentException(
-            file + " must have one line, with a token; save it as UTF-8 without a byte order mark");
-      }
-      return text;
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return tokenIn(file, text.replace("\uFEFF", ""));
     } catch (IOException e) {
       throw unreadable(file, e);
     }
+  }
+
+  /** The same as {@link #readToken} for a file whose text has been read already. */
+  public static String tokenIn(Path file, String text) {
+    if (!TOKEN.matcher(text.strip()).matches()) {
+      throw new IllegalArgumentException(file + " must have one line, with a token, in UTF-8");
+    }
+    return text.strip();
   }
 
   static IllegalArgumentException unreadable(Path file, IOException error) {
