@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record CsvHeader(int line, int offset, char separator, List<String> names) {
 
   private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
-  private static final Pattern LINE = Pattern.compile("[^\\r\\n]*(\\r\\n?|\\n|$)");
+  static final Pattern LINE = Pattern.compile("[^\\r\\n]*(\\r\\n?|\\n|$)");
 
   /// An empty row, or the line `sep=;` that tells Excel the separator.
   private static final Pattern NO_CONTENT = Pattern.compile("[\\s,;|\"]*|\"?sep=.\"?\\s*");
@@ -34,8 +34,8 @@ record CsvHeader(int line, int offset, char separator, List<String> names) {
     List<MatchResult> lines = LINE.matcher(head).results().toList();
     long empty =
         lines.stream().takeWhile(each -> NO_CONTENT.matcher(each.group()).matches()).count();
-    int first = layout.headerLine().orElse((int) empty + 1);
-    int last = Math.min(lines.size(), layout.headerLine().orElse(first + SEARCHED));
+    int first = layout.firstLine().orElse((int) empty + 1);
+    int last = Math.min(lines.size(), layout.firstLine().orElse(first + SEARCHED));
     List<CsvHeader> rows = new ArrayList<>();
     for (int line = first; line <= last; line++) {
       for (char separator : layout.separator().map(List::of).orElse(SEPARATORS)) {

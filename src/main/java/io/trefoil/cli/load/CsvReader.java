@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
 final class CsvReader extends DocumentReader {
 
   private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*)?\\{");
+  private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?totals?:?|sum:?");
 
   private final CsvRows rows;
+  private final String keyColumn;
   private final Consumer<String> warnings;
 
   /// The names of the columns under the last header; empty text for a column without a name.
@@ -35,6 +37,7 @@ final class CsvReader extends DocumentReader {
       throws IOException {
     super(layout);
     this.warnings = warnings;
+    keyColumn = layout.field();
     if (JSON.matcher(head).lookingAt()) {
       throw new IOException("the file begins like JSON; if it is, use --format json");
     }
@@ -93,6 +96,9 @@ final class CsvReader extends DocumentReader {
         throw new IllegalArgumentException("two columns with values have no name in the header");
       }
       document.put(name, cells.get(i));
+    }
+    if (TOTAL.matcher(document.path(keyColumn).asText()).matches()) {
+      warnings.accept("line %d looks like a total, but is loaded".formatted(number));
     }
     return Optional.of(document);
   }

@@ -6,12 +6,13 @@ import io.trefoil.core.model.Key;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// How the rows of CSV, or JSON documents, become records.
+/// How the rows of a table, or JSON documents, become records.
 ///
 /// @param field the column or field that has the key. Dots lead into nested objects
 /// @param separator stands between the columns of CSV; empty to take it from the header
-/// @param headerLine the line of CSV that has the header; empty if nothing stands above it
-public record DocumentLayout(String field, Optional<Character> separator, OptionalInt headerLine) {
+/// @param firstLine the line with the header of CSV, or with the first record of TSV; empty if
+///   nothing stands above it
+public record DocumentLayout(String field, Optional<Character> separator, OptionalInt firstLine) {
 
   /// For the formats that have keys of their own.
   public static final DocumentLayout NONE = of("");

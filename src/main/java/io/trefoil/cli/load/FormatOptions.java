@@ -47,6 +47,13 @@ final class FormatOptions {
   private Integer headerLine;
 
   @Option(
+      names = "--first-line",
+      paramLabel = "N",
+      description =
+          "For tsv: the line of the first record, if a title or a header stands above it.")
+  private Integer firstLine;
+
+  @Option(
       names = "--text",
       description =
           "For tsv: the file comes from a spreadsheet. Cells may be in quotes, and spaces around"
@@ -67,6 +74,10 @@ final class FormatOptions {
       require(format == FileFormat.CSV, "--header-line needs --format csv");
       OptionCheck.atLeast("--header-line", headerLine, 1);
     }
+    if (firstLine != null) {
+      require(format == FileFormat.TSV && !isRedis, "--first-line is only for files of tsv");
+      OptionCheck.atLeast("--first-line", firstLine, 1);
+    }
   }
 
   /// Opens a file, as [RecordFile#open] does.
@@ -81,12 +92,11 @@ final class FormatOptions {
   }
 
   private DocumentLayout layout() {
-    return format.hasDocuments()
-        ? new DocumentLayout(
-            keyField,
-            Optional.ofNullable(separator).map(given -> given.replace("tab", "\t").charAt(0)),
-            headerLine == null ? OptionalInt.empty() : OptionalInt.of(headerLine))
-        : DocumentLayout.NONE;
+    Integer line = format == FileFormat.TSV ? firstLine : headerLine;
+    return new DocumentLayout(
+        keyField == null ? "" : keyField,
+        Optional.ofNullable(separator).map(given -> given.replace("tab", "\t").charAt(0)),
+        line == null ? OptionalInt.empty() : OptionalInt.of(line));
   }
 
   private static void require(boolean holds, String message) {

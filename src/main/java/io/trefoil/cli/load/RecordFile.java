@@ -52,7 +52,11 @@ public final class RecordFile {
       BufferedReader text = TextFile.open(isCompressed(bytes) ? new WholeGzip(bytes) : bytes);
       String head = TextFile.requireText(head(text));
       return switch (format) {
-        case TSV -> new TsvReader(new LastLineCheck(text, warnings), isText, warnings);
+        case TSV -> {
+          TsvTitle title = TsvTitle.in(head, layout.firstLine(), isText, warnings);
+          var _ = text.skip(title.characters());
+          yield new TsvReader(new LastLineCheck(text, warnings), title.lines(), isText, warnings);
+        }
         case CSV -> new CsvReader(new LastLineCheck(text, warnings), head, layout, warnings);
         case JSON -> JsonReader.of(text, head, layout);
         case CONSUL, ETCD -> new ExportReader(text, format);

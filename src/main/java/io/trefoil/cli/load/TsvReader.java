@@ -4,8 +4,10 @@ import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -39,16 +41,19 @@ public final class TsvReader implements RecordSource {
   private int limit;
   private long number;
   private boolean isCutOff;
-  private boolean hasWarned;
+  private final Set<String> told = new HashSet<>();
 
-  /// A reader that starts at the first line.
+  /// A reader that starts at the beginning of a line.
   ///
+  /// @param skipped how many lines of the file stand above that one
   /// @param isText whether the key and the value are cells of a spreadsheet; see [CsvRows]
   /// @param warnings is told of a line that may not be meant as it is loaded
-  public TsvReader(Reader in, boolean isText, Consumer<String> warnings) throws IOException {
+  public TsvReader(Reader in, int skipped, boolean isText, Consumer<String> warnings)
+      throws IOException {
     this.in = in;
     this.warnings = warnings;
-    this.rows = isText ? Optional.of(new CsvRows(in, '\t', 1)) : Optional.empty();
+    this.number = skipped;
+    this.rows = isText ? Optional.of(new CsvRows(in, '\t', skipped + 1)) : Optional.empty();
   }
 
   @Override
@@ -94,17 +99,20 @@ public final class TsvReader implements RecordSource {
       throw new IOException("line 1 has carriage returns; if they end the lines, add --text");
     }
     List<String> cells = List.of(line.toString().split("\t", 2));
-    if (!hasWarned && cells.stream().anyMatch(TsvReader::isOfASpreadsheet)) {
-      hasWarned = true;
-      warnings.accept(
-          "line %d is loaded with its quotes or empty columns; if a spreadsheet wrote them, add --text"
-              .formatted(number));
+    if (cells.size() > 1 && cells.stream().anyMatch(TsvReader::isOfASpreadsheet)) {
+      warnOnce("is loaded with its quotes, spaces or empty columns; to drop them, add --text");
     }
     return cells;
   }
 
   private static boolean isOfASpreadsheet(String cell) {
-    return cell.endsWith("\t") || cell.startsWith("\"") && cell.endsWith("\"");
+    return !cell.equals(cell.strip()) || cell.startsWith("\"") && cell.endsWith("\"");
+  }
+
+  private void warnOnce(String text) {
+    if (told.add(text)) {
+      warnings.accept("line " + number + " " + text);
+    }
   }
 
   /// Refills the buffer if it is used up.
@@ -137,8 +145,10 @@ public final class TsvReader implements RecordSource {
 
   private RecordLine parse(List<String> cells) throws IOException {
     String first = withoutMark(cells.getFirst());
-    if (number == 1 && cells.getLast().isBlank()) {
-      warnings.accept("line 1 is loaded as a key with an empty value; if it is a title, remove it");
+    if (cells.size() > 1 && cells.getLast().stripTrailing().contains("\t")) {
+      warnOnce(
+          "has more than two columns, and all but the first are its value; for a table with a"
+              + " header, add --format csv --key COLUMN");
     }
     try {
       RecordLine.Entry entry =

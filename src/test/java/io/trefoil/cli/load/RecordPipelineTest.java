@@ -156,7 +156,7 @@ class RecordPipelineTest {
   }
 
   private static TsvReader reader(String text) throws IOException {
-    return new TsvReader(new StringReader(text), false, _ -> {});
+    return new TsvReader(new StringReader(text), 0, false, _ -> {});
   }
 
   private static List<RecordResult> done(List<RecordLine.Entry> group) {

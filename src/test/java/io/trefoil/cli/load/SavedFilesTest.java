@@ -151,8 +151,52 @@ class SavedFilesTest {
   void withoutTheOptionATitleAndQuotesAreLoadedWithWarnings() throws IOException {
     assertEquals(0, load("People\t\na\t'Hill, Tom'\nb\t'x'\n", UTF_8, "--format=tsv"), this::told);
     assertEquals(Map.of("People", "", "a", "'Hill, Tom'", "b", "'x'"), stored());
-    assertTrue(told().contains("line 1 is loaded as a key with an empty value"), this::told);
+    assertTrue(told().contains("if it is a title, add --first-line 2"), this::told);
     assertTrue(told().contains("line 2 is loaded with its quotes"), this::told);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'People\t\n\t\n'       | --format=tsv",
+        "'People\r\n\r\n'       | --format=tsv",
+        "'People\t\rof 2024\t\r' | --text"
+      })
+  void aTitleAboveTsvGetsAMessageWithTheOptionThatLoadsTheFile(String title, String option)
+      throws IOException {
+    String text = title + "a\t1\nb\t\n";
+    assertEquals(2, load(text, UTF_8, option));
+    assertTrue(told().contains("no value; if it is a title, add --first-line 3"), this::told);
+    assertEquals(Map.of(), stored());
+
+    assertEquals(1, load(text + "no tab\n", UTF_8, option + " --first-line=3"));
+    assertTrue(told().contains("line 5: there is no tab"), this::told);
+    assertEquals(Map.of("a", "1", "b", ""), stored());
+    assertEquals(2, load(text, UTF_8, option + " --first-line=5"));
+  }
+
+  @Test
+  void whatLooksLikeATitleMayBeARecord() throws IOException {
+    assertEquals(0, load("a\t\nb\t1\n", UTF_8, "--text --first-line=1"), this::told);
+    assertEquals(Map.of("a", "", "b", "1"), stored());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'a\t1\nb \t2\n'        | --format=tsv          | line 2 is loaded with its quotes, spaces",
+        "'a\t1\nb\t 2\n'        | --format=tsv          | line 2 is loaded with its quotes, spaces",
+        "'a\t1\nb\t2\tx\n'      | --format=tsv          | line 2 has more than two columns",
+        "'a\t1\nb\t2\tx\n'      | --text                | line 2 has more than two columns",
+        "'id,n\n1,2\nTotal,2\n' | --format=csv --key=id | line 3 looks like a total"
+      })
+  void whatMayNotBeMeantAsItIsLoadedGetsAWarning(String text, String options, String warning)
+      throws IOException {
+    assertEquals(0, load(text, UTF_8, options), this::told);
+    assertEquals(2, stored().size());
+    assertTrue(told().contains(warning), this::told);
   }
 
   @Test

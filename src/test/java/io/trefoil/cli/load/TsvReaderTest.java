@@ -132,7 +132,7 @@ class TsvReaderTest {
   }
 
   private static List<RecordLine> lines(String text) throws IOException {
-    try (TsvReader reader = new TsvReader(new StringReader(text), false, _ -> {})) {
+    try (TsvReader reader = new TsvReader(new StringReader(text), 0, false, _ -> {})) {
       return all(reader);
     }
   }
