@@ -28,10 +28,8 @@ func call(method, path string, query url.Values, body string, header http.Header
 	if token := os.Getenv("TREFOIL_TOKEN"); token != "" {
 		header.Set("Authorization", "Bearer "+token)
 	}
-	if method != "GET" { // The same in each attempt, so a write is done only once.
-		id := make([]byte, 16)
-		rand.Read(id)
-		header.Set("Idempotency-Key", fmt.Sprintf("%x", id))
+	if method != "GET" && path != "/v1/kv:batch" { // The same in each attempt, so a write is done only once.
+		header.Set("Idempotency-Key", randomID())
 	}
 	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(200 * time.Millisecond) {
 		request, err := http.NewRequest(method, nodes[int(node.Load())%len(nodes)]+path+"?"+query.Encode(), strings.NewReader(body))
@@ -59,6 +57,12 @@ func call(method, path string, query url.Values, body string, header http.Header
 		}
 		node.Add(1)
 	}
+}
+
+func randomID() string {
+	id := make([]byte, 16)
+	rand.Read(id)
+	return fmt.Sprintf("%x", id)
 }
 
 // get returns the value and its ETag; both are empty if the key has no value.
@@ -98,6 +102,22 @@ func transaction(operations ...object) (bool, error) {
 	body, _ := json.Marshal(object{"operations": operations})
 	answer, _, err := call("POST", "/v1/kv:transaction", nil, string(body), http.Header{}, 412)
 	return err == nil && answer.StatusCode != 412, err
+}
+
+// batch returns one outcome for each operation, with a status of its own. Each write gets its own idempotency key.
+func batch(operations ...object) ([]object, error) {
+	for _, each := range operations {
+		if each["method"] != "GET" {
+			each["idempotencyKey"] = randomID()
+		}
+	}
+	body, _ := json.Marshal(object{"operations": operations})
+	var result struct{ Outcomes []object }
+	_, text, err := call("POST", "/v1/kv:batch", nil, string(body), http.Header{}, 0)
+	if err == nil {
+		err = json.Unmarshal(text, &result)
+	}
+	return result.Outcomes, err
 }
 
 // A page is the answer to a poll or to a listing.
@@ -177,9 +197,10 @@ func main() {
 	var copy sync.Map
 	go follow(shop, &copy)
 	must(put(shop+"Åland", "Tee ☘", http.Header{}))
-	must(put(shop+"stock", "0", http.Header{}))
+	outcomes := must(batch(object{"method": "PUT", "key": shop + "stock", "value": "0"}, object{"method": "GET", "key": shop + "Åland"}))
 	item, etag, err := get(shop + "Åland")
 	fmt.Println("read:", must(item, err))
+	fmt.Println("batch:", outcomes[0]["status"], outcomes[1]["status"])
 	var stock string
 	for i := 0; i < 20; i++ { // Kill a node meanwhile.
 		stock = must(update(shop+"stock", func(old string) string {

@@ -11,7 +11,7 @@ let node = 0;
 async function call(method, path, { query = {}, body, headers = {}, expect } = {}) {
   headers = { ...headers };
   if (TOKEN) headers.Authorization = `Bearer ${TOKEN}`;
-  if (method !== "GET") headers["Idempotency-Key"] = randomUUID(); // The same in each attempt, so a write is done only once.
+  if (method !== "GET" && path !== "/v1/kv:batch") headers["Idempotency-Key"] = randomUUID(); // The same in each attempt, so a write is done only once.
   const deadline = Date.now() + 30_000;
   for (;;) {
     let status, text;
@@ -57,6 +57,12 @@ async function transaction(...operations) {
   return (await call("POST", "/v1/kv:transaction", { body: JSON.stringify({ operations }), expect: 412 })).ok;
 }
 
+// One outcome for each operation, with a status of its own. Each write gets its own idempotency key.
+async function batch(...operations) {
+  const named = operations.map((each) => (each.method === "GET" ? each : { idempotencyKey: randomUUID(), ...each }));
+  return JSON.parse((await call("POST", "/v1/kv:batch", { body: JSON.stringify({ operations: named }) })).text).outcomes;
+}
+
 // Calls show with all keys and values under a prefix, at first and after each change. Never returns.
 async function follow(prefix, show) {
   const ask = async (path, more) => JSON.parse((await call("GET", path, { query: { prefix, values: true, ...more } })).text);
@@ -90,9 +96,10 @@ const shop = "läden/javascript/";
 let latest = new Map();
 follow(shop, (copy) => (latest = copy));
 await put(shop + "Åland", "Tee ☘");
-await put(shop + "stock", "0");
+const outcomes = await batch({ method: "PUT", key: shop + "stock", value: "0" }, { method: "GET", key: shop + "Åland" });
 const { value: item, etag } = await get(shop + "Åland");
 console.log("read:", item);
+console.log(`batch: ${outcomes[0].status} ${outcomes[1].status}`);
 let stock;
 for (let i = 0; i < 20; i++) { // Kill a node meanwhile.
   stock = await update(shop + "stock", (old) => String(Number(old ?? 0) + 1));

@@ -20,7 +20,7 @@ def call(method, path, query=None, body=None, headers=None, expect=()):
     headers = dict(headers or {})
     if TOKEN:
         headers["Authorization"] = f"Bearer {TOKEN}"
-    if method != "GET":
+    if method != "GET" and path != "/v1/kv:batch":
         headers["Idempotency-Key"] = str(uuid.uuid4())  # The same in each attempt, so a write is done only once.
     deadline = time.monotonic() + 30
     while True:
@@ -64,6 +64,12 @@ def transaction(*operations):
     return call("POST", "/v1/kv:transaction", body=json.dumps({"operations": operations}), expect=[412]).ok
 
 
+def batch(*operations: dict) -> list[dict]:
+    """One outcome for each operation, with a status of its own. Each write gets its own idempotency key."""
+    named = [each if each["method"] == "GET" else {"idempotencyKey": str(uuid.uuid4())} | each for each in operations]
+    return call("POST", "/v1/kv:batch", body=json.dumps({"operations": named})).json()["outcomes"]
+
+
 def follow(prefix, show):
     """Calls show with all keys and values under a prefix, at first and after each change. Never returns."""
     copy, since = {}, ""
@@ -99,9 +105,10 @@ def main():
 
     threading.Thread(target=follow, args=(shop, keep), daemon=True).start()
     put(shop + "Åland", "Tee ☘")
-    put(shop + "stock", "0")
+    outcomes = batch({"method": "PUT", "key": shop + "stock", "value": "0"}, {"method": "GET", "key": shop + "Åland"})
     item, etag = get(shop + "Åland")
     print("read:", item, flush=True)
+    print("batch:", outcomes[0]["status"], outcomes[1]["status"])
     for _ in range(20):  # Kill a node meanwhile.
         stock = update(shop + "stock", lambda old: str(int(old or 0) + 1))
         time.sleep(0.2)
