@@ -26,6 +26,7 @@ import io.trefoil.client.Written;
 import io.trefoil.client.http.KeyHash;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.ring.RingPosition;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,6 +71,50 @@ class JavaClientTest {
         .endpoints("localhost:" + RestAssured.port)
         .timeout(WaitLimit.MAX_WAIT)
         .build();
+  }
+
+  record Session(String user) {}
+
+  @Test
+  void aSessionIsExtendedByAReadAndKeepsItsExpiryThroughAChange() {
+    String key = "java/session";
+    store.put(key, new Session("ann"), PLAIN.ttl(Duration.ofDays(1)));
+    Instant first = store.get(key).orElseThrow().expires().orElseThrow();
+    Duration longer = Duration.ofDays(3);
+
+    assertEquals(Optional.of(new Session("ann")), store.getAndExpire(key, Session.class, longer));
+    var extended = store.getEntry(key, Session.class).orElseThrow();
+    assertTrue(extended.expires().orElseThrow().isAfter(first.plus(Duration.ofDays(1))));
+    Written changed =
+        store.put(key, new Session("bob"), PLAIN.keepTtl().ifVersion(extended.version()));
+    assertEquals(
+        new TypedEntry<>(key, new Session("bob"), changed.version(), extended.expires()),
+        store.async().getEntry(key, Session.class).join().orElseThrow());
+
+    store.delete(key);
+    assertEquals(Optional.empty(), store.async().getAndExpire(key, Session.class, longer).join());
+    assertThrows(RefusedException.class, () -> store.put(key, "x", PLAIN.keepTtl().ifPresent()));
+  }
+
+  @Test
+  void manyKeysAreReadAsObjectsInTheirOrder() {
+    store.put("java/all/a", 1);
+    store.put("java/all/b", 2);
+    var keys = List.of("java/all/b", "java/all/none", "java/all/a", "java/all/b");
+    assertEquals(
+        List.of(Map.entry("java/all/b", 2), Map.entry("java/all/a", 1)),
+        List.copyOf(store.async().getAll(keys, Integer.class).join().entrySet()));
+    assertEquals(Map.of(), store.getAll(List.of(), Integer.class));
+  }
+
+  @Test
+  void aLockNamesTheProcessAndTheHostOfItsHolder() throws IOException {
+    String host = new ProcessBuilder("uname", "-n").start().inputReader().readLine();
+    try (var _ = store.lock("java/named").acquire()) {
+      assertEquals(
+          Optional.of("process " + ProcessHandle.current().pid() + " on " + host),
+          store.get("locks/java/named", String.class));
+    }
   }
 
   @Test

@@ -1,7 +1,9 @@
 package io.trefoil.client;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -34,6 +36,22 @@ public final class AsyncTrefoil {
   /** See {@link Trefoil#get(String, Class)}. */
   public <T> CompletableFuture<Optional<T>> get(String key, Class<T> type) {
     return calls.start(store, timed -> timed.get(key, type));
+  }
+
+  /** See {@link Trefoil#getEntry}. */
+  public <T> CompletableFuture<Optional<TypedEntry<T>>> getEntry(String key, Class<T> type) {
+    return calls.start(store, timed -> timed.getEntry(key, type));
+  }
+
+  /** See {@link Trefoil#getAll}. */
+  public <T> CompletableFuture<Map<String, T>> getAll(Collection<String> keys, Class<T> type) {
+    List<String> copy = List.copyOf(keys);
+    return calls.start(store, timed -> timed.getAll(copy, type));
+  }
+
+  /** See {@link Trefoil#getAndExpire}. */
+  public <T> CompletableFuture<Optional<T>> getAndExpire(String key, Class<T> type, Duration ttl) {
+    return calls.start(store, timed -> timed.getAndExpire(key, type, ttl));
   }
 
   /** See {@link Trefoil#put(String, Object)}. */

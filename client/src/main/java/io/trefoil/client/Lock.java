@@ -3,6 +3,10 @@ package io.trefoil.client;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Transport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,8 +62,20 @@ public final class Lock {
     if ((name + "/").contains(QUEUE)) {
       throw new IllegalArgumentException("'/.queue' in the name of a lock is kept for its waiters");
     }
-    String holder = "process " + ProcessHandle.current().pid();
+    String holder = "process " + ProcessHandle.current().pid() + " on " + hostName();
     return new Lock(store, PREFIX + name, Duration.ofSeconds(10), holder, cause -> {});
+  }
+
+  /** Linux is asked directly, because Java first resolves the name, which may hang or fail. */
+  private static String hostName() {
+    Path kernel = Path.of("/proc/sys/kernel/hostname");
+    try {
+      return Files.exists(kernel)
+          ? Files.readString(kernel).strip()
+          : InetAddress.getLocalHost().getHostName();
+    } catch (IOException e) {
+      return "an unknown host";
+    }
   }
 
   /**
@@ -78,7 +94,7 @@ public final class Lock {
 
   /**
    * Returns a copy that stores this text as the key's value while the lock is held, to show who
-   * holds it. The text need not be unique. The default is {@code process PID}.
+   * holds it. The text need not be unique. The default is {@code process PID on HOST}.
    */
   public Lock holder(String text) {
     return new Lock(store, key, ttl, text, onOutage);

@@ -76,7 +76,7 @@ public final class Transaction {
   public void put(String key, Object value) {
     WriteOptions plain = WriteOptions.defaults();
     boolean keeps = readAs.containsKey(key) && expiring.contains(key);
-    put(key, encode(key, value), keeps ? plain.keepingExpiry() : plain);
+    put(key, encode(key, value), keeps ? plain.keepTtl() : plain);
   }
 
   /** Like {@link #put(String,Object)}, but the value expires this long after the commit. */

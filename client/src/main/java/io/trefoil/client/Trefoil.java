@@ -6,7 +6,10 @@ import io.trefoil.client.http.Problems;
 import io.trefoil.client.http.Transport;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,6 +131,44 @@ public final class Trefoil implements AutoCloseable {
     return get(key).map(entry -> decode(entry, type));
   }
 
+  /** Like {@link #get(String,Class)}, with the value's version and expiry. */
+  public <T> Optional<TypedEntry<T>> getEntry(String key, Class<T> type) {
+    return get(key)
+        .map(entry -> new TypedEntry<>(key, decode(entry, type), entry.version(), entry.expires()));
+  }
+
+  /**
+   * Reads any number of keys in a {@link #batch}. The result is not a snapshot.
+   *
+   * @return the values by key, in the order of the keys; a key without a value is left out
+   */
+  public <T> Map<String, T> getAll(Collection<String> keys, Class<T> type) {
+    Map<String, T> values = new LinkedHashMap<>();
+    for (Outcome<Entry> outcome : batch(keys.stream().distinct().map(Operation::get).toList())) {
+      unlessAbsent(outcome).ifPresent(entry -> values.put(entry.key(), decode(entry, type)));
+    }
+    return values;
+  }
+
+  /**
+   * Reads a key and sets its expiry as {@link #expire(String,Duration)} does, in one atomic
+   * request. This is a write, so the key gets a new version.
+   *
+   * @return empty if the key has no value
+   */
+  public <T> Optional<T> getAndExpire(String key, Class<T> type, Duration ttl) {
+    try {
+      List<Outcome<Object>> outcomes =
+          transaction(List.of(Operation.expire(key, ttl), Operation.get(key)));
+      return unlessAbsent(outcomes.get(1)).map(entry -> decode((Entry) entry, type));
+    } catch (RefusedException e) {
+      if (e.failedOperations().stream().anyMatch(it -> it.problem().name().equals("not-found"))) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
   /** Converts an object as {@link #put(String,Object)} does, for an {@link Operation}. */
   public Value encode(Object value) {
     return codec.encode(value);
@@ -145,7 +186,8 @@ public final class Trefoil implements AutoCloseable {
 
   /**
    * Writes a value, replacing the key's old value if it has one. The old expiry is removed: the new
-   * value expires only if the options have a {@link WriteOptions#ttl}.
+   * value expires only if the options have a {@link WriteOptions#ttl} or {@link
+   * WriteOptions#keepTtl}.
    *
    * @return the new version and its fencing token
    * @throws RefusedException if a condition in the options does not hold

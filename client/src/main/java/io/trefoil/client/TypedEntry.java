@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A key in a listing, with its value as an object.
+ * Like an {@link Entry}, with the value as an object.
  *
  * @param version as in {@link Entry#version}
  * @param expires when the value expires, by the cluster's time; empty if it never does

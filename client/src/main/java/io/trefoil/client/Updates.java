@@ -39,8 +39,10 @@ final class Updates {
       WriteOptions condition =
           found.map(entry -> options.ifVersion(entry.version())).orElseGet(options::ifAbsent);
       Optional<Instant> kept =
-          found.flatMap(Entry::expires).filter(any -> !options.fields.containsKey("ttl"));
-      WriteOptions write = kept.isPresent() ? condition.keepingExpiry() : condition;
+          found
+              .flatMap(Entry::expires)
+              .filter(any -> options.fields.getOrDefault("ttl", "keep").equals("keep"));
+      WriteOptions write = kept.isPresent() ? condition.keepTtl() : condition;
       try {
         Written written = store.until(deadline).put(key, value, write.untimed());
         pace.won(written.version(), begun, System.nanoTime());

@@ -58,6 +58,14 @@ public final class WriteOptions {
   }
 
   /**
+   * Makes a put keep the key's expiry, in place of a {@link #ttl}. If the key has no value, the new
+   * one never expires; {@link #ifPresent} prevents that. A batch does not take this option.
+   */
+  public WriteOptions keepTtl() {
+    return with("ttl", "keep");
+  }
+
+  /**
    * Writes only if the key still has this version (compare-and-set). Replaces {@link #ifPresent}.
    *
    * @param version from {@link Entry#version} or {@link Written#version}
@@ -120,11 +128,6 @@ public final class WriteOptions {
    */
   public WriteOptions timeout(Duration time) {
     return new WriteOptions(fields, Optional.of(positive("timeout", time)), fence);
-  }
-
-  /** Makes a put keep the key's expiry. A node that cannot do that rejects the request. */
-  WriteOptions keepingExpiry() {
-    return with("ttl", "keep");
   }
 
   WriteOptions untimed() {

@@ -108,7 +108,7 @@ public final class LockCommand extends ResultCommand {
   @Option(
       names = "--holder",
       paramLabel = "TEXT",
-      description = "The value of the key locks/NAME meanwhile. Default: the id of this process.")
+      description = "The value of the key locks/NAME meanwhile. Default: 'process PID on HOST'.")
   private String holder;
 
   @Override

@@ -18,7 +18,9 @@ import io.trefoil.client.Value;
 import io.trefoil.client.WriteOptions;
 import io.trefoil.client.Written;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -52,6 +54,21 @@ public final class ReactiveTrefoil {
   /** See {@link Trefoil#get(String, Class)}. */
   public <T> Uni<Optional<T>> get(String key, Class<T> type) {
     return call(() -> async.get(key, type));
+  }
+
+  /** See {@link Trefoil#getEntry}. */
+  public <T> Uni<Optional<TypedEntry<T>>> getEntry(String key, Class<T> type) {
+    return call(() -> async.getEntry(key, type));
+  }
+
+  /** See {@link Trefoil#getAll}. */
+  public <T> Uni<Map<String, T>> getAll(Collection<String> keys, Class<T> type) {
+    return call(() -> async.getAll(keys, type));
+  }
+
+  /** See {@link Trefoil#getAndExpire}. */
+  public <T> Uni<Optional<T>> getAndExpire(String key, Class<T> type, Duration ttl) {
+    return call(() -> async.getAndExpire(key, type, ttl));
   }
 
   /** See {@link Trefoil#put(String, Object)}. */
