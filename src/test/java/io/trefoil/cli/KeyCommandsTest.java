@@ -120,6 +120,7 @@ class KeyCommandsTest {
             InputStream.nullInputStream(),
             new ResultStream(closed),
             captured.console().err(),
+            false,
             false);
     assertEquals(code, CommandRunner.run(console, "get", "a", "-e", store.endpoint()));
     assertEquals(isTold, captured.err().contains("standard output"), captured.err());

@@ -20,16 +20,22 @@ public final class TestConsole {
 
   /// A console with these bytes on standard input.
   public TestConsole(byte[] in) {
-    this(in, false);
+    this(in, false, false);
   }
 
-  private TestConsole(byte[] in, boolean isTerminal) {
-    this.console = new Console(new ByteArrayInputStream(in), stream(out), stream(err), isTerminal);
+  private TestConsole(byte[] in, boolean isTerminal, boolean isAttended) {
+    this.console =
+        new Console(new ByteArrayInputStream(in), stream(out), stream(err), isTerminal, isAttended);
   }
 
   /// A console on which progress bars are drawn.
   public static TestConsole terminal() {
-    return new TestConsole(new byte[0], true);
+    return new TestConsole(new byte[0], true, false);
+  }
+
+  /// A terminal at which somebody types this text.
+  public static TestConsole typing(String text) {
+    return new TestConsole(text.getBytes(StandardCharsets.UTF_8), true, true);
   }
 
   /// The console for a command.

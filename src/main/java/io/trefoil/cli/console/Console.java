@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Scanner;
 
 /// The standard streams of a command. Results go to `out`. Errors, progress and other messages go
 /// to `err`, so that a pipe gets only results.
@@ -19,15 +20,18 @@ import java.nio.file.Path;
 /// @param out standard output, UTF-8
 /// @param err standard error, UTF-8
 /// @param interactive whether `err` is a terminal; only then is progress shown
-public record Console(InputStream in, PrintStream out, PrintStream err, boolean interactive) {
+/// @param attended whether all three are terminals; only then may a command ask a question
+public record Console(
+    InputStream in, PrintStream out, PrintStream err, boolean interactive, boolean attended) {
 
   private static final Path STANDARD_INPUT = Path.of("/proc/self/fd/0");
-  private static final Path STANDARD_ERROR = Path.of("/proc/self/fd/2");
 
   /// The streams of this process.
   public static Console ofThisProcess() {
     InputStream in = isInputClosed() ? InputStream.nullInputStream() : System.in;
-    return new Console(in, standardOutput(), utf8(System.err), errIsTerminal());
+    boolean interactive = isTerminal(2);
+    boolean attended = interactive && isTerminal(0) && isTerminal(1);
+    return new Console(in, standardOutput(), utf8(System.err), interactive, attended);
   }
 
   /// Whether the process was started without a standard input. The first file that it opens then
@@ -71,6 +75,14 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
     err.flush();
   }
 
+  /// Asks a question, and returns whether the answer is yes.
+  public boolean confirms(String question) {
+    err.print(question + " [y/N] ");
+    err.flush();
+    var answer = new Scanner(in, StandardCharsets.UTF_8);
+    return answer.hasNextLine() && answer.nextLine().strip().matches("(?i)y|yes");
+  }
+
   /// Prints a result as an indented JSON document.
   public void json(JsonNode node) {
     print(node.toPrettyString());
@@ -81,9 +93,9 @@ public record Console(InputStream in, PrintStream out, PrintStream err, boolean 
   }
 
   /// Java says this only about standard input and output. Linux says it about each stream.
-  private static boolean errIsTerminal() {
+  private static boolean isTerminal(int descriptor) {
     try {
-      String target = Files.readSymbolicLink(STANDARD_ERROR).toString();
+      String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
       return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
     } catch (IOException | UnsupportedOperationException _) {
       java.io.Console console = System.console();

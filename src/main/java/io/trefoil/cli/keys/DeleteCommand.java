@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
         "If the key has no value, the exit code is 1."
             + " With --prefix, the number of deleted keys"
             + " is printed, which may be 0. Keys that are written meanwhile may stay."
-            + " Held locks stay, and are counted.",
+            + " Held locks stay, and are counted. On a terminal, the command first says how many keys"
+            + " it will delete, and asks.",
     footer = {
       "  trefoil delete greeting",
       "  trefoil delete greeting --if-match ETAG   # only if it still has this version",
@@ -53,6 +54,9 @@ public final class DeleteCommand extends ResultCommand {
       names = "--dry-run",
       description = "With --prefix or --all: print the keys and their number, and delete nothing.")
   private boolean dryRun;
+
+  @Option(names = "--yes", description = "With --prefix or --all: do not ask on a terminal.")
+  private boolean yes;
 
   @Option(
       names = "--retry-timeout",
@@ -97,7 +101,11 @@ public final class DeleteCommand extends ResultCommand {
     }
     OptionCheck.atLeast("--retry-timeout", retryTimeoutSeconds, 0);
     try (Trefoil store = nodes.bulk(Duration.ofSeconds(retryTimeoutSeconds))) {
-      new PrefixDeletion(store, console, isJson()).run(all ? "" : prefix, dryRun);
+      var deletion = new PrefixDeletion(store, console, isJson());
+      if (console.attended() && !yes && !dryRun) {
+        deletion.confirm(all ? "" : prefix);
+      }
+      deletion.run(all ? "" : prefix, dryRun);
     }
   }
 

@@ -5,9 +5,11 @@ import io.trefoil.cli.client.BulkJob;
 import io.trefoil.cli.client.Failures;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.client.ListedKey;
+import io.trefoil.client.Lock;
 import io.trefoil.client.Operation;
 import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
@@ -46,6 +48,29 @@ final class PrefixDeletion {
     this.store = store;
     this.console = console;
     this.isJson = isJson;
+  }
+
+  /// Says how many keys would go, and asks, unless there are none.
+  ///
+  /// @throws CommandFailedException if they cannot be counted, or the answer is not yes
+  void confirm(String prefix) {
+    long doomed;
+    try {
+      doomed = store.count(prefix) - heldLocks(prefix);
+    } catch (TrefoilException e) {
+      throw Failures.of(e.problem());
+    }
+    String which = prefix.isEmpty() ? "of the whole store" : "under '" + OneLine.of(prefix) + "'";
+    if (doomed > 0 && !console.confirms("Delete " + keys(doomed) + " " + which + "?")) {
+      throw new CommandFailedException(ExitCode.REFUSED, "nothing was deleted");
+    }
+  }
+
+  private long heldLocks(String prefix) {
+    String common = Lock.PREFIX.startsWith(prefix) ? Lock.PREFIX : prefix;
+    return common.startsWith(Lock.PREFIX)
+        ? store.list(common).filter(ListedKey::isLock).count()
+        : 0;
   }
 
   /// Deletes the keys, or in a dry run only shows them.

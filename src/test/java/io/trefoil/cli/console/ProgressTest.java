@@ -63,6 +63,6 @@ class ProgressTest {
 
   private Console console(boolean watched) {
     PrintStream err = new PrintStream(drawn, true, StandardCharsets.UTF_8);
-    return new Console(InputStream.nullInputStream(), err, err, watched);
+    return new Console(InputStream.nullInputStream(), err, err, watched, false);
   }
 }

@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PrefixDeletionTest {
 
@@ -66,6 +69,39 @@ class PrefixDeletionTest {
     }
     assertEquals("locks/data\nwould delete 1 key\n", captured.out());
     assertTrue(captured.err().contains("kept 1 key of held locks"), captured.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'y\n', 0", "' YES\r\n', 0", "'\n', 1", "'no\n', 1", "'', 1"})
+  void aTerminalIsAskedWithTheNumberOfKeysThatWillGo(String answer, int kept) throws IOException {
+    String page =
+        """
+        {"keys":[{"key":"locks/held","expires":"2999-01-01T00:00:00Z"},{"key":"locks/data"}]}
+        """;
+    TestConsole terminal = TestConsole.typing(answer);
+    try (FakeStore store = new FakeStore()) {
+      store.values().put("/v1/kv/locks/data", new byte[1]);
+      for (String body : List.of("{\"count\":2,\"bytes\":2,\"next\":null}", page, page)) {
+        store.next(new Reply(200, "application/json", body));
+      }
+      assertEquals(
+          kept, terminal.run("delete", "--prefix=lo", "--timeout=300", "-e", store.endpoint()));
+      assertEquals(kept, store.values().size());
+    }
+    assertTrue(terminal.err().startsWith("Delete 1 key under 'lo'? [y/N] "), terminal.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--yes", "--dry-run"})
+  void anOptionSkipsTheQuestion(String option) throws IOException {
+    TestConsole terminal = TestConsole.typing("no\n");
+    try (FakeStore store = new FakeStore()) {
+      store.values().put("/v1/kv/a", new byte[1]);
+      store.next(new Reply(200, "application/json", "{\"keys\":[{\"key\":\"a\"}]}"));
+      assertEquals(
+          0, terminal.run("delete", "--all", option, "--timeout=300", "-e", store.endpoint()));
+    }
+    assertTrue(terminal.out().endsWith(" 1 key\n"), terminal.out());
   }
 
   @Test
