@@ -1,4 +1,5 @@
 import { fromEditable, fromHex, toEditable, toHex } from "./bytes.js";
+import { hasExpired } from "./store.js";
 
 /** More bytes than this make a text area of hex digits too slow to type in. */
 const MAX_HEX_BYTES = 65_536;
@@ -46,10 +47,13 @@ export class Draft {
     return this.chosenType ?? this.base?.type ?? "text/plain";
   }
 
-  /** The same edit in place of another value, or of none. It keeps that one's type and expiry. */
-  over(base) {
-    const chosenType = base && this.base ? this.chosenType : this.type;
-    return Object.assign(new Draft(this.key, null), this, { base, chosenType });
+  /**
+   * The same edit in place of another value, or of none, with the type and the expiry that the
+   * form has shown. If that expiry has passed, the other value's counts.
+   */
+  over(other) {
+    const base = other && { ...other, expires: (hasExpired(this.base) ? other : this.base)?.expires };
+    return Object.assign(new Draft(this.key, null), this, { base, chosenType: this.type });
   }
 
   /** What would be saved. Throws an error if the hex is malformed. */

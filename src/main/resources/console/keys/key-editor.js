@@ -26,7 +26,12 @@ class KeyEditor extends View {
     conflict: { state: true },
     error: { state: true },
     busy: { state: true },
+    /** A name that ends like a folder, about which the user has been asked. */
+    questioned: { state: true },
   };
+
+  /** Ends the wait for the running save. */
+  #saving;
 
   firstUpdated() {
     this.querySelector("textarea")?.setSelectionRange(0, 0);
@@ -40,8 +45,10 @@ class KeyEditor extends View {
   render() {
     const { conflict } = this;
     const draft = this.#toSave();
-    const verb = !conflict ? "Save" : conflict.theirs ? "Overwrite theirs" : "Create again";
-    return html`<form @submit=${this.#save}>
+    const asking = this.questioned === draft.key && !conflict;
+    const plain = asking ? "Save with this name" : "Save";
+    const verb = !conflict ? plain : conflict.theirs ? "Overwrite theirs" : "Create again";
+    return html`<form class="stack" @submit=${this.#save}>
       <fieldset class="stack" ?disabled=${this.busy}>
         ${conflict && html`<div class="stack key-conflict" tabindex="-1">${conflictView(conflict)}</div>`}
         ${this.naming ? this.#keyField() : null} ${this.#valueField()}
@@ -63,16 +70,20 @@ class KeyEditor extends View {
           ${expiryField(draft.expiry, draft.base, (expiry) => this.#set({ expiry }))}
         </div>
         ${this.outdated && !conflict && !this.busy ? notice("warning", "This key has changed since you began. Save will show you the difference first.") : null}
+        ${asking ? notice("warning", "This name ends with “/”, like a folder. Folders need not be created. Do you want a key with this name?") : null}
         ${this.error && notice("critical", this.error.message)}
-        <div class="actions">
-          <button type="button" @click=${() => this.#end("discarded")}>
-            ${draft.touched ? "Discard my edit" : "Cancel"}
-          </button>
-          <button class=${conflict?.theirs ? "danger" : "primary"}>
-            ${this.busy ? "Saving…" : verb}
-          </button>
-        </div>
       </fieldset>
+      <div class="actions">
+        <button
+          type="button"
+          @click=${() => (this.busy ? this.#saving.abort() : this.#end("discarded"))}
+        >
+          ${this.busy ? "Stop waiting" : draft.touched ? "Discard my edit" : "Cancel"}
+        </button>
+        <button class=${conflict?.theirs ? "danger" : "primary"} ?disabled=${this.busy}>
+          ${this.busy ? "Saving…" : verb}
+        </button>
+      </div>
     </form>`;
   }
 
@@ -165,7 +176,12 @@ class KeyEditor extends View {
 
   async #save(event) {
     event.preventDefault();
+    if (this.naming && this.draft.key.endsWith("/") && this.questioned !== this.draft.key) {
+      this.questioned = this.draft.key;
+      return;
+    }
     const focused = document.activeElement;
+    this.#saving = new AbortController();
     this.busy = true;
     await this.#attempt(() => this.#write(this.#toSave()));
     this.busy = false;
@@ -179,11 +195,11 @@ class KeyEditor extends View {
     // This throws if Redis clients could not read the collection.
     if (kind) rowsOf(kind, draft.bytes());
     try {
-      await save(draft);
+      await save(draft, this.#saving.signal);
       this.#end("written");
     } catch (error) {
       if (error.status !== 412) throw error;
-      const theirs = await read(draft.key);
+      const theirs = await read(draft.key, null, this.#saving.signal);
       this.busy = false;
       this.conflict = { theirs, mine: draft.bytes(), base: draft.base };
     }

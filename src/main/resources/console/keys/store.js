@@ -11,6 +11,7 @@
  */
 
 import { ApiError, request, requestJson } from "../shared/api.js";
+import { duration } from "../shared/format.js";
 import { compare, toHex, utf8 } from "./bytes.js";
 
 const PAGE_SIZE = 50;
@@ -21,6 +22,8 @@ const MIN_TTL_MS = 100;
 /** The largest number that a node takes before a unit of time. */
 const MAX_UNITS = 99_999_999_999;
 const DOUBT = "The change may or may not have been made. It is safe to try again.";
+/** Finds the node's limit in its refusal of a time to live. */
+const LONGEST_TTL = / to (\d+) s \(trefoil\.limits\.ttl\)/;
 const LONG_TIMEOUT = { "Trefoil-Timeout": "10s" };
 
 let nodeAheadMs = 0;
@@ -89,19 +92,22 @@ export async function read(key, known, signal) {
   }
 }
 
-/** Writes a draft, if the key still has the draft's base. Otherwise the status is 412. */
-export function save(draft) {
-  if (draft.expiry === "keep" && draft.base?.expires) return saveWithItsExpiry(draft);
+/**
+ * Writes a draft, if the key still has the draft's base. Otherwise the status is 412.
+ * @param {AbortSignal} signal ends the wait for the answer
+ */
+export function save(draft, signal) {
+  if (draft.expiry === "keep" && draft.base?.expires) return saveWithItsExpiry(draft, signal);
   const ttl = !["keep", "never"].includes(draft.expiry) && draft.expiry;
   const headers = { "Content-Type": draft.type, ...(ttl && { "Trefoil-TTL": ttl }) };
-  return change("PUT", { key: draft.key }, draft.base, { headers, body: draft.bytes() });
+  return change("PUT", { key: draft.key }, draft.base, { headers, body: draft.bytes(), signal });
 }
 
 /**
  * A PUT removes the expiry, so to keep it is to send the time that is left. A Redis client may have
  * set more than the longest time to live, and only a batch takes that.
  */
-function saveWithItsExpiry(draft) {
+function saveWithItsExpiry(draft, signal) {
   const put = {
     method: "PUT",
     key: draft.key,
@@ -113,9 +119,9 @@ function saveWithItsExpiry(draft) {
   return repeated(async (idempotencyKey) => {
     const json = { operations: [{ ...put, idempotencyKey }] };
     const options = { method: "POST", json, headers: LONG_TIMEOUT, timeoutMs: WRITE_TIMEOUT_MS };
-    const [outcome] = (await requestJson("v1/kv:batch", options)).outcomes;
+    const [outcome] = (await requestJson("v1/kv:batch", { ...options, signal })).outcomes;
     if (outcome.status >= 300) throw new ApiError(outcome.status, outcome);
-  });
+  }, signal);
 }
 
 /** Such as "90000ms", in the finest unit that a node takes for so long a time. */
@@ -140,13 +146,14 @@ function change(method, query, seen, content = {}) {
     ...(seen ? { "If-Match": seen.etag } : { "If-None-Match": "*" }),
   };
   const options = { ...content, method, query, timeoutMs: WRITE_TIMEOUT_MS };
-  return repeated((id) =>
-    request("v1/kv", { ...options, headers: { ...headers, "Idempotency-Key": id } }),
+  return repeated(
+    (id) => request("v1/kv", { ...options, headers: { ...headers, "Idempotency-Key": id } }),
+    content.signal,
   );
 }
 
 /** Calls `write` with an Idempotency-Key, and with the same again after a failure that may pass. */
-async function repeated(write) {
+async function repeated(write, signal) {
   // Pages without TLS have no crypto.randomUUID.
   const id = toHex(crypto.getRandomValues(new Uint8Array(16))).replaceAll(" ", "");
   let inDoubt = false;
@@ -154,6 +161,9 @@ async function repeated(write) {
     try {
       return await write(id);
     } catch (error) {
+      if (signal?.aborted) throw new Error(`You have stopped waiting. ${DOUBT}`);
+      const [, longest] = error.message.match(LONGEST_TTL) ?? [];
+      if (longest) throw new Error(`A key can expire after at most ${duration(Number(longest))}.`);
       const outcome = error.problem?.outcome ?? (error.unreachable ? "unknown" : "none");
       inDoubt ||= outcome === "unknown";
       if (outcome === "refused" || !(inDoubt || [429, 503].includes(error.status))) throw error;

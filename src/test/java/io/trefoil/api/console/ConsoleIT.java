@@ -106,6 +106,21 @@ class ConsoleIT {
   }
 
   @Test
+  void anOverwriteHasTheTypeAndTheExpiryOfTheForm() {
+    KeysSteps.anOverwriteHasTheTypeAndTheExpiryOfTheForm(console);
+  }
+
+  @Test
+  void aDoubtfulNameAndATooLongExpiryAreExplained() {
+    KeysSteps.aDoubtfulNameAndATooLongExpiryAreExplained(console);
+  }
+
+  @Test
+  void aSaveWithoutAnAnswerCanBeStopped() {
+    KeysSteps.aSaveWithoutAnAnswerCanBeStopped(console);
+  }
+
+  @Test
   void anEditKeepsAnExpiryAboveTheLongestTimeToLive() {
     KeysSteps.anEditKeepsAnExpiryAboveTheLongestTimeToLive(console);
   }

@@ -61,8 +61,8 @@ final class KeysSteps {
     Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
     press(page, "Edit");
     page.locator("textarea").fill("one\nmine\n");
-    console.put(key, "text/csv", "\ufeffone\r\ntheirs\r\n");
     String type = stored(console, key).contentType();
+    console.put(key, "text/csv", "\ufeffone\r\ntheirs\r\n");
     assertThat(page.locator("key-editor")).containsText("has changed since you began");
     press(page, "Save");
     assertThat(page.locator("mark")).hasText(new String[] {"theirs", "mine"});
@@ -86,6 +86,50 @@ final class KeysSteps {
     page.locator("dialog label select").selectOption("never");
     press(page, "Set expiry");
     assertThat(expiry).hasText("never");
+  }
+
+  static void anOverwriteHasTheTypeAndTheExpiryOfTheForm(ConsoleFixture console) {
+    String key = "orders/overwritten";
+    console.put(key, "application/json", "{}");
+    console.api().queryParam("expire", "30h").post("/v1/kv/" + key).then().statusCode(204);
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    page.locator("textarea").fill("[]");
+    console.put(key, "application/octet-stream", "theirs");
+    press(page, "Save");
+    press(page, "Overwrite theirs");
+    assertThat(page.locator("key-detail > dl dd").last()).hasText("in 30 h");
+    assertEquals("application/json", stored(console, key).contentType());
+  }
+
+  static void aDoubtfulNameAndATooLongExpiryAreExplained(ConsoleFixture console) {
+    Page page = console.open("#/keys", ConsoleFixture.OPERATOR);
+    page.getByText("New key").click();
+    page.getByPlaceholder("folder/name").fill("doubtful/");
+    page.locator(".expiry-field label select").selectOption("1h");
+    page.getByLabel("Time to live").fill("400");
+    page.getByLabel("Unit").selectOption("d");
+    press(page, "Save");
+    assertThat(page.locator("key-editor")).containsText("like a folder");
+    console.check(page, "keys-question");
+    press(page, "Save with this name");
+    assertThat(page.locator("key-editor")).containsText("at most 365 days");
+    page.getByLabel("Time to live").fill("365");
+    press(page, "Save with this name");
+    assertThat(page.locator("key-detail > dl dd").last()).hasText("in 365 days");
+  }
+
+  static void aSaveWithoutAnAnswerCanBeStopped(ConsoleFixture console) {
+    Page page = console.open("#/keys", ConsoleFixture.OPERATOR);
+    page.getByText("New key").click();
+    page.getByPlaceholder("folder/name").fill("unanswered");
+    page.locator("textarea").fill("mine");
+    page.route(Pattern.compile("/v1/kv\\?key="), _ -> {});
+    press(page, "Save");
+    press(page, "Stop waiting");
+    assertThat(page.locator("key-editor")).containsText("stopped waiting. The change may or may");
+    assertThat(page.locator("textarea")).isEditable();
+    assertThat(page.locator("textarea")).hasValue("mine");
   }
 
   /// A Redis client can set such an expiry.
