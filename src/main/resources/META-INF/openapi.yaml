@@ -2196,7 +2196,7 @@ components:
             unavailable: {type: integer, description: A majority of the replicas is missing.}
             forced: {type: integer, description: Have ever continued without their majority.}
         members:
-          description: All known members, ordered by id.
+          description: The members in the map, and the live nodes outside it, ordered by id.
           type: array
           items: {$ref: '#/components/schemas/Member'}
         activities:

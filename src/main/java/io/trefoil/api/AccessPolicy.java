@@ -134,7 +134,7 @@ public class AccessPolicy {
   private void check(RoutingContext http, Caller caller) {
     RequestTarget target = RequestTarget.of(http);
     ApiEndpoint endpoint = ApiEndpoint.of(target);
-    if (endpoint != ApiEndpoint.TRAFFIC) {
+    if (!endpoint.isStatus()) {
       Runnable count = service.traffic().begin(caller, () -> subjectOf(http, endpoint));
       http.addEndHandler(_ -> count.run());
     }

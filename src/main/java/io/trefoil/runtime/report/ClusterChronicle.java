@@ -18,17 +18,25 @@ import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /// Describes in timeline messages what every node sees for itself: members, the map, the state of
-/// the replicas. These entries are not reported to peers, or each would be there once for every
-/// node.
+/// the replicas. Of these entries, a peer is told only those about itself.
 final class ClusterChronicle {
 
   private static final Logger LOG = Logger.getLogger(ClusterChronicle.class);
 
+  /// A suspicion that lasts this long is told of. A node that is cut off declares nobody dead.
+  static final long SUSPICION_MILLIS = 10_000;
+
+  private final String self;
   private final LongSupplier millis;
   private final Consumer<TimelineEntry> timeline;
   private Map<NodeId, MapMember> known = Map.of();
   private int version = Integer.MAX_VALUE;
   private Optional<Phase> told = Optional.empty();
+
+  /// The suspicions that have not been told of.
+  private final Map<NodeId, Suspicion> suspicions = new HashMap<>();
+
+  private record Suspicion(String name, long sinceMillis) {}
 
   /// From good to bad.
   private enum Phase {
@@ -48,29 +56,41 @@ final class ClusterChronicle {
     }
   }
 
-  ClusterChronicle(LongSupplier millis, Consumer<TimelineEntry> timeline) {
+  /// @param self the name of this node
+  ClusterChronicle(String self, LongSupplier millis, Consumer<TimelineEntry> timeline) {
+    this.self = self;
     this.millis = millis;
     this.timeline = timeline;
   }
 
   /// Members that are only discovered, and suspicions that pass, are not noted.
   void memberChanged(Event.MemberChanged change) {
-    if (change.before().filter(before -> before != change.state()).isEmpty()) {
+    boolean isDiscovered = change.before().isEmpty() && change.state() != MemberState.SUSPECT;
+    if (isDiscovered || change.before().equals(Optional.of(change.state()))) {
       return;
     }
     String name = change.name();
+    boolean isUntold = suspicions.remove(change.node()) != null;
     switch (change.state()) {
       case ALIVE -> {
-        if (change.before().orElseThrow() != MemberState.SUSPECT) {
+        if (!isUntold) {
           note("member", Severity.INFO, name, " is back.");
         }
       }
-      case SUSPECT -> {
-        // In a few seconds it is alive or dead.
-      }
+      case SUSPECT -> suspicions.put(change.node(), new Suspicion(name, millis.getAsLong()));
       case RESTARTING -> note("member", Severity.INFO, name, " has stopped, and is expected back.");
       case DEAD -> note("member", Severity.ERROR, name, " is dead: it does not answer.");
       case LEFT -> note("member", Severity.INFO, name, " has left for good.");
+    }
+  }
+
+  /// Tells of the suspicions that have lasted.
+  void tick() {
+    for (NodeId id : List.copyOf(suspicions.keySet())) {
+      if (millis.getAsLong() - suspicions.get(id).sinceMillis >= SUSPICION_MILLIS) {
+        String name = suspicions.remove(id).name;
+        note("member", Severity.WARNING, name, " does not answer " + self + ".");
+      }
     }
   }
 
@@ -84,7 +104,9 @@ final class ClusterChronicle {
     known = new HashMap<>();
     for (MapMember member : members) {
       known.put(member.id(), member);
-      if (!before.isEmpty()) {
+      // A node learns of its own eviction only when it is back. Its peers have the right time.
+      boolean isOwnEviction = member.name().equals(self) && member.status() == MemberStatus.EVICTED;
+      if (!before.isEmpty() && !isOwnEviction) {
         Severity severity = member.status().isGone() ? Severity.WARNING : Severity.INFO;
         change(Optional.ofNullable(before.get(member.id())), member)
             .ifPresent(text -> note("status", severity, member.name(), text));

@@ -107,10 +107,14 @@ public final class ClusterReports implements NodeListener {
             traffic::report,
             millis() * 1_000);
     Consumer<TimelineEntry> shown = entry -> exchange.timeline().add(name, entry);
-    common = new ClusterChronicle(this::millis, shown);
-    own =
-        new NodeChronicle(
-            name, this::millis, shown.andThen(entry -> exchange.ownEntries().add(name, entry)));
+    Consumer<TimelineEntry> reported =
+        shown.andThen(entry -> exchange.ownEntries().add(name, entry));
+    common =
+        new ClusterChronicle(
+            name,
+            this::millis,
+            entry -> (Timeline.isSighting(entry) ? reported : shown).accept(entry));
+    own = new NodeChronicle(name, this::millis, reported);
   }
 
   @Override
@@ -159,8 +163,10 @@ public final class ClusterReports implements NodeListener {
     node.map().ifPresent(this::follow);
     boolean isAnyAway =
         !stability.stable() && !membersBut(node.membership()::isReachable).isEmpty();
-    progress.observe(stability.partitions(), isAnyAway, nanos);
+    boolean lacksMembers = node.map().filter(ClusterMap::lacksMembers).isPresent();
+    progress.observe(stability.partitions(), isAnyAway, lacksMembers, nanos);
     progress.observe(node.maps().joins(), nanos);
+    common.tick();
     common.observe(stability);
     own.clockCompared(node.clock().skewMillis(), node.clock().errorMillis());
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);

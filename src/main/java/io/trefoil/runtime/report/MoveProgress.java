@@ -49,11 +49,15 @@ final class MoveProgress {
 
   /// @param isAnyAway whether a member of the ring is away. Partitions then count as
   ///   under-replicated although nothing is being copied, so that alone does not start a job
-  void observe(PartitionCounts counts, boolean isAnyAway, long nanos) {
+  /// @param lacksMembers whether the ring has fewer members than a key has replicas. Then there is
+  ///   nowhere to copy to
+  void observe(PartitionCounts counts, boolean isAnyAway, boolean lacksMembers, long nanos) {
     long left = (long) counts.total() - counts.fullyReplicated();
     boolean isCatchingUp = counts.underReplicated() > 0 || copying.isPresent() && left > 0;
+    // A partition without a majority cannot be copied.
+    boolean isMoving = counts.moving() > counts.unavailable();
     copying =
-        counts.moving() > 0 || isCatchingUp && !isAnyAway
+        !lacksMembers && (isMoving || isCatchingUp && !isAnyAway)
             ? Optional.of(Job.after(copying, left, nanos))
             : Optional.empty();
   }

@@ -352,7 +352,13 @@ final class ReportExchange {
     boolean isShort = ownBlocked.contains(new BlockedPeer(source.claim.subject(), IpProtocol.TCP));
     long until = isShort ? 0 : Math.min(wanted.until(), intervalOf(now));
     var intervals = ownOperations.counts(Math.max(0, wanted.from()), until);
-    var entries = ownEntries.after(wanted.after()).stream().map(Timeline.Line::entry).toList();
+    // A member sees for itself what becomes of the others, but not its own absence.
+    String asker = source.claim.metadata().name();
+    var entries =
+        ownEntries.after(wanted.after()).stream()
+            .map(Timeline.Line::entry)
+            .filter(each -> !Timeline.isSighting(each) || asker.equals(each.fields().get("member")))
+            .toList();
     send(
         source,
         new NodeReport(

@@ -23,6 +23,9 @@ final class Timeline {
   /// The field that marks the bulk operation of an operator.
   static final String OF_OPERATOR = "operator";
 
+  /// Nodes notice the same change of a member within this time of each other.
+  private static final long SIGHTING_MILLIS = 10_000;
+
   /// An entry with its number, and the name of the node that recorded it.
   record Line(long id, String node, TimelineEntry entry) {}
 
@@ -39,7 +42,20 @@ final class Timeline {
     this.last = last;
   }
 
+  /// Whether an entry tells what became of a member. Each other node has such an entry of its own.
+  static boolean isSighting(TimelineEntry entry) {
+    return entry.kind().equals("member") || entry.kind().equals("status");
+  }
+
+  /// A sighting is left out if another node's is there already.
   void add(String node, TimelineEntry entry) {
+    if (isSighting(entry)
+        && events.lines.stream()
+            .map(Kept::line)
+            .filter(line -> !line.node.equals(node) && line.entry.message().equals(entry.message()))
+            .anyMatch(line -> Math.abs(line.entry.millis() - entry.millis()) < SIGHTING_MILLIS)) {
+      return;
+    }
     Section bulk = entry.fields().containsKey(OF_OPERATOR) ? bulkOfOperators : bulkOfOthers;
     Section section = entry.kind().equals(BULK_OPERATION) ? bulk : events;
     section.add(new Line(++last, node, entry));

@@ -51,7 +51,7 @@ import java.util.function.Predicate;
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
 /// @param soleSeed whether the answering node has only one seed
 /// @param busiest how much of the last minute's load came from one key, and from one client
-/// @param members all members in the map or known to membership, in order of node id
+/// @param members all members in the map, and the live nodes outside it, in order of node id
 /// @param activities what is under way
 @JsonPropertyOrder("summary")
 public record ClusterView(

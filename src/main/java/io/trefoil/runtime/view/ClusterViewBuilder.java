@@ -21,12 +21,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -285,9 +283,8 @@ public final class ClusterViewBuilder {
 
   private List<Member> members(NodeId self, long skewMillis) {
     TreeSet<NodeId> all = new TreeSet<>(claims.keySet());
-    Set<String> taken = new HashSet<>(names(claim -> mapMember(claim.subject()).isPresent()));
-    // Membership remembers a replaced node for an hour or two, but nothing can be done about it.
-    all.removeIf(id -> !isAlive(id) && taken.contains(claims.get(id).metadata().name()));
+    // Membership remembers a former member for an hour or two, but nothing can be done about it.
+    all.removeIf(id -> map.isPresent() && !isAlive(id));
     map.ifPresent(known -> known.members().forEach(member -> all.add(member.id())));
     Map<NodeId, Integer> replicas = replicaCounts();
     Map<NodeId, NodeUsage> usages = new HashMap<>();

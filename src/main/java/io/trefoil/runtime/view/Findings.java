@@ -315,9 +315,10 @@ final class Findings {
         ? Optional.empty()
         : warning(
             "Each key has at most %d of %d replicas".formatted(count, view.replication()),
-            "The cluster has fewer members than its replication factor.",
+            "The cluster has fewer members than its replication factor, and waits for more.",
             startOrAdd()
                 + " until the cluster has %d members.".formatted(view.replication())
+                + (count > 1 ? " Until then, do not stop a node." : "")
                 + (view.soleSeed() && count == 1 ? " " + Readiness.SOLE_SEED : ""));
   }
 

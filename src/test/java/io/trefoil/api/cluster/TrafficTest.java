@@ -119,6 +119,20 @@ class TrafficTest {
   }
 
   @Test
+  void thePollsOfTheConsoleAreNoTraffic() {
+    await()
+        .atMost(WaitLimit.MAX_WAIT)
+        .untilAsserted(
+            () -> {
+              for (String path : List.of("cluster", "cluster/stats", "kv/beside-polls")) {
+                IntStream.range(0, 50).forEach(_ -> request().get("/v1/" + path));
+              }
+              traffic().body("keys.name", hasItem("beside-polls"));
+            });
+    traffic().body("keys.name.intersect(['/v1/cluster', '/v1/cluster/stats'])", equalTo(List.of()));
+  }
+
+  @Test
   void theDeletionOfAPrefixIsOnTheTimelineAndADryRunIsNot() {
     long last = request().get("/v1/cluster/timeline").jsonPath().getLong("last");
 

@@ -1,10 +1,12 @@
 package io.trefoil.api.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
+import io.trefoil.WaitLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +65,19 @@ final class SessionSteps {
     try {
       assertThat(page.locator(".no-contact")).containsText("does not answer");
       console.check(page, "no-contact");
+      await()
+          .atMost(WaitLimit.MAX_WAIT)
+          .until(
+              () ->
+                  console.api().baseUri(console.cluster().endpoints(2)).get("/v1/cluster/timeline"),
+              answer -> answer.asString().contains("node-1 is dead"));
     } finally {
       console.cluster().restart(1);
     }
     assertThat(page.locator(".verdict")).containsText("Healthy");
     assertThat(page.locator(".no-contact")).hasCount(0);
+    page.locator("nav a:has-text('Events')").click();
+    assertThat(page.locator("events-page")).containsText("node-1 is dead");
+    assertThat(page.locator("events-page")).containsText("node-1 is back");
   }
 }

@@ -21,7 +21,7 @@ class ChroniclesTest {
   private final List<String> told = new ArrayList<>();
   private long millis;
   private final ClusterChronicle cluster =
-      new ClusterChronicle(() -> millis, entry -> told.add(entry.message()));
+      new ClusterChronicle("me", () -> millis, entry -> told.add(entry.message()));
 
   @Test
   void thousandsOfReplicasAreOneLine() {
@@ -66,6 +66,21 @@ class ChroniclesTest {
   }
 
   @Test
+  void aSuspicionThatLastsIsNotedOnce() {
+    var id = new NodeId(1);
+    cluster.memberChanged(
+        new Event.MemberChanged(id, "a", Optional.of(MemberState.ALIVE), MemberState.SUSPECT));
+    cluster.tick();
+    assertEquals(List.of(), told);
+    millis += ClusterChronicle.SUSPICION_MILLIS;
+    cluster.tick();
+    cluster.tick();
+    cluster.memberChanged(
+        new Event.MemberChanged(id, "a", Optional.of(MemberState.SUSPECT), MemberState.ALIVE));
+    assertEquals(List.of("a does not answer me.", "a is back."), told);
+  }
+
+  @Test
   void onlyChangesOfTheMapAreTold() {
     var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1));
     var b = MapMember.active(new NodeId(2), "b", "", 1, new Address("b", 1));
@@ -80,6 +95,15 @@ class ChroniclesTest {
             "b has joined, and holds its share.",
             "a is being decommissioned."),
         told);
+  }
+
+  @Test
+  void aNodeLeavesItsOwnEvictionToItsPeers() {
+    var me = MapMember.active(new NodeId(1), "me", "", 1, new Address("me", 1));
+    cluster.mapAdopted(List.of(me));
+    cluster.mapAdopted(List.of(me.with(MemberStatus.EVICTED)));
+    cluster.mapAdopted(List.of(me));
+    assertEquals(List.of("me gets its share of the ring back."), told);
   }
 
   @Test

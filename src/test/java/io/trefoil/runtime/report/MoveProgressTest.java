@@ -21,21 +21,29 @@ class MoveProgressTest {
 
   @Test
   void theTimeLeftFollowsFromTheSpeedSoFar() {
-    progress.observe(new PartitionCounts(100, 20, 80, 10, 0, 0, 0), false, 0);
+    progress.observe(new PartitionCounts(100, 20, 80, 10, 0, 0, 0), false, false, 0);
     assertEquals(List.of("copying 0/80 null"), shown(0));
-    progress.observe(new PartitionCounts(100, 40, 60, 0, 0, 0, 0), false, 10 * SECOND);
+    progress.observe(new PartitionCounts(100, 40, 60, 0, 0, 0, 0), false, false, 10 * SECOND);
     assertEquals(List.of("copying 20/80 30"), shown(10));
-    progress.observe(new PartitionCounts(100, 100, 0, 0, 0, 0, 0), false, 20 * SECOND);
+    progress.observe(new PartitionCounts(100, 100, 0, 0, 0, 0, 0), false, false, 20 * SECOND);
     assertEquals(List.of(), shown(20));
   }
 
   @Test
   void whatADeadMemberLacksIsCopiedOnlyWhenItIsBack() {
     var counts = new PartitionCounts(100, 25, 0, 0, 75, 0, 0);
-    progress.observe(counts, true, 0);
+    progress.observe(counts, true, false, 0);
     assertEquals(List.of(), shown(0));
-    progress.observe(counts, false, 0);
+    progress.observe(counts, false, false, 0);
     assertEquals(List.of("copying 0/75 null"), shown(0));
+  }
+
+  @Test
+  void nothingIsCopiedWithoutATargetOrWithoutAMajority() {
+    progress.observe(new PartitionCounts(100, 0, 0, 0, 100, 0, 0), false, true, 0);
+    assertEquals(List.of(), shown(0));
+    progress.observe(new PartitionCounts(100, 70, 0, 30, 0, 30, 0), true, false, 0);
+    assertEquals(List.of(), shown(0));
   }
 
   @Test
@@ -54,7 +62,7 @@ class MoveProgressTest {
   @Test
   void aJoinIsShownWithItsWholeShareInsteadOfTheCopying() {
     var a = MapMember.active(new NodeId(1), "a", "", 1, new Address("a", 1)).joining(true);
-    progress.observe(new PartitionCounts(100, 20, 80, 10, 0, 0, 0), false, 0);
+    progress.observe(new PartitionCounts(100, 20, 80, 10, 0, 0, 0), false, false, 0);
     progress.observe(List.of(new JoinProgress(a, 80, 60, Optional.empty())), 0);
     assertEquals(List.of("join 20/80 null"), shown(0));
     progress.observe(List.of(new JoinProgress(a, 80, 40, Optional.empty())), 10 * SECOND);

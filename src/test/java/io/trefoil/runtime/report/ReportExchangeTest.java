@@ -125,6 +125,23 @@ class ReportExchangeTest {
   }
 
   @Test
+  void aMemberLearnsOfItsOwnDeathsOnceEach() {
+    a.timeline().add("n3", death("n1", 1_000));
+    b.ownEntries().add("n2", death("n1", 1_200));
+    b.ownEntries().add("n2", death("n4", 1_200));
+    b.ownEntries().add("n2", death("n1", 60_000));
+    round();
+    assertEquals(
+        List.of(death("n1", 1_000), death("n1", 60_000)),
+        a.timeline().after(0).stream().map(Timeline.Line::entry).toList());
+  }
+
+  private static TimelineEntry death(String name, long millis) {
+    return new TimelineEntry(
+        millis, "member", TimelineEntry.Severity.ERROR, name + " is dead", Map.of("member", name));
+  }
+
+  @Test
   void lostAndDoubledReportsChangeNothing() {
     read(b, 2, 1);
     note("once");

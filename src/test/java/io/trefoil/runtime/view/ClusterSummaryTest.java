@@ -113,7 +113,7 @@ class ClusterSummaryTest {
   void anEvictedMemberIsNamedWhileTheClusterLacksIt() {
     var evicted = member(3, MemberStatus.EVICTED, "", MemberState.DEAD, 9, Optional.empty());
     assertEquals(
-        "Start n3 again, or add nodes until the cluster has 3 members.",
+        "Start n3 again, or add nodes until the cluster has 3 members. Until then, do not stop a node.",
         summary(List.of(idle(1), idle(2), evicted), 0, 0).advice());
   }
 

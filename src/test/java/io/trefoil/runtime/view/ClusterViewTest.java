@@ -175,6 +175,19 @@ class ClusterViewTest {
   }
 
   @Test
+  void aNodeOutsideTheMapIsListedOnlyWhileItIsAlive() {
+    var claims =
+        List.of(
+            claim(D, MemberState.ALIVE),
+            claim(new NodeId(5), MemberState.DEAD),
+            claim(new NodeId(6), MemberState.LEFT));
+    ClusterView view =
+        new ClusterViewBuilder(Optional.of(map(stable())), claims)
+            .build("orchard", A, 0, List.of());
+    assertEquals(List.of(A, B, C, D), view.members().stream().map(Member::id).toList());
+  }
+
+  @Test
   void memberThatMembershipNeverHeardOfIsListedFromTheMap() {
     ClusterView view =
         new ClusterViewBuilder(Optional.of(map(stable())), List.of(claim(A, MemberState.ALIVE)))

@@ -130,6 +130,11 @@ public record ClusterMap(
     return member(id).isPresent();
   }
 
+  /// Whether the ring has fewer members than a key should have replicas.
+  public boolean lacksMembers() {
+    return members().stream().filter(member -> !member.status().isGone()).count() < replication();
+  }
+
   /// Whether there are such nodes, and each is given up or no longer a member.
   public boolean hasGivenUp(List<NodeId> nodes) {
     return !nodes.isEmpty()
