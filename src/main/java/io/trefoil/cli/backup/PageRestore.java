@@ -2,8 +2,6 @@ package io.trefoil.cli.backup;
 
 import io.trefoil.cli.backup.ClusterRecords.PageResult;
 import io.trefoil.cli.backup.file.Backup;
-import io.trefoil.cli.backup.file.FileSummary;
-import io.trefoil.cli.backup.file.RecordsReader;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.TimeLeft;
@@ -119,17 +117,13 @@ final class PageRestore {
         Stream.generate(() -> new Lane(others)).limit(Math.min(clients, MAX_LANES)).toList();
     progress.note(
         () -> "%,d records".formatted(stored() + others.report().count(RecordOutcome.DONE)));
-    for (FileSummary file : backup.manifest().files()) {
-      try (RecordsReader reader = backup.open(file)) {
-        for (var next = reader.next(); next.isPresent(); next = reader.next()) {
-          SavedRecord record = next.get();
+    backup.forEach(
+        record -> {
           progress.step(record.bytes());
           if (selection.contains(record.key().text())) {
             lanes.get(partitions.of(record.key()) % lanes.size()).add(record);
           }
-        }
-      }
-    }
+        });
     for (Lane lane : lanes) {
       lane.send();
     }

@@ -8,7 +8,6 @@ import io.trefoil.cli.backup.file.Backups;
 import io.trefoil.cli.backup.file.FileSummary;
 import io.trefoil.cli.backup.file.Manifest;
 import io.trefoil.cli.backup.file.NewerFormatException;
-import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.client.Workers;
@@ -243,7 +242,7 @@ public final class RestoreCommand extends ResultCommand {
     Set<String> absent = new ConcurrentSkipListSet<>(keys);
     var count = new LongAdder();
     try (Progress progress = Progress.of(console, "Checking", manifest.records()).logged()) {
-      Consumer<SavedRecord> action =
+      Backup.Action<RuntimeException> action =
           record -> {
             progress.step(1);
             if (selection.contains(record.key().text())) {

@@ -11,8 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Reads all records of one snapshot of a running cluster, once.
 final class SnapshotScan {
 
-  /// How many partitions one reader takes at a time.
-  private static final int PARTITIONS = 64;
+  /// How many partitions one reader takes at a time. With few, a backup is nearly in the order of
+  /// the nodes' tables, and a restore leaves little to compact.
+  private static final int PARTITIONS = 16;
 
   private final ClusterRecords cluster;
   private final ClusterRecords.Snapshot snapshot;

@@ -2,6 +2,7 @@ package io.trefoil.cli.serve;
 
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.QuarkusApplication;
+import io.trefoil.cli.backup.BackupCommand;
 import io.trefoil.cli.bench.BenchPlan;
 import io.trefoil.cli.bench.BenchPlan.Load;
 import io.trefoil.cli.bench.BenchRun;
@@ -23,11 +24,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import picocli.CommandLine;
 
 /// Uses a cluster while the build records the AOT cache. It calls each part of the HTTP API once,
-/// runs a benchmark, and restarts a node under load. The cache also keeps profiles of the methods,
-/// so that a later start compiles the frequent ones early. Only what happens here has a profile:
-/// therefore there are three nodes, which answer and repair each other.
+/// runs a benchmark, makes a backup, and restarts a node under load. The cache also keeps profiles
+/// of the methods, so that a later start compiles the frequent ones early. Only what happens here
+/// has a profile: therefore there are three nodes, which answer and repair each other.
 @Singleton
 @Unremovable
 public class AotTrainingApplication implements QuarkusApplication {
@@ -96,11 +98,20 @@ public class AotTrainingApplication implements QuarkusApplication {
       PAGES.forEach(page -> client.unwrap(Transport.class).send(endpoints.getFirst(), page));
     }
     use(endpoints, BENCHMARK_TIME);
+    backUp(endpoints.getFirst());
     peers.getFirst().stop();
     peers.getFirst().start();
     use(endpoints, RESTART_TIME);
     peers.forEach(TrainingPeer::stop);
     return ExitCode.OK.code();
+  }
+
+  /// If this fails, the cache only lacks some profiles.
+  private void backUp(URI endpoint) {
+    var backup = new BackupCommand();
+    backup.connect(Console.ofThisProcess());
+    String folder = settings.node().dataDir().resolveSibling("backups").toString();
+    new CommandLine(backup).execute(folder, "-e", endpoint.toString());
   }
 
   private static void use(List<URI> endpoints, Duration time) {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A finished backup, for reading.
@@ -57,17 +56,24 @@ public record Backup(BackupTarget target, String folder, Manifest manifest) {
     return new RecordsReader(address, content, file, manifest.origin());
   }
 
+  /// Takes records.
+  @FunctionalInterface
+  public interface Action<E extends Exception> {
+    void accept(SavedRecord record) throws IOException, E;
+  }
+
   /// Reads all records, and compares the files with the manifest.
   ///
   /// @throws DamagedBackupException if a file is missing or damaged
-  public void forEach(Consumer<SavedRecord> action) throws IOException {
+  public <E extends Exception> void forEach(Action<E> action) throws IOException, E {
     for (FileSummary file : manifest.files()) {
       forEach(file, action);
     }
   }
 
   /// The same for one file.
-  public void forEach(FileSummary file, Consumer<SavedRecord> action) throws IOException {
+  public <E extends Exception> void forEach(FileSummary file, Action<E> action)
+      throws IOException, E {
     try (RecordsReader reader = open(file)) {
       for (var next = reader.next(); next.isPresent(); next = reader.next()) {
         action.accept(next.get());

@@ -21,7 +21,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
@@ -54,8 +53,11 @@ public final class PageReceiver {
   /// The partitions that have got pages, and are not [overflowed][#pagesEnded] yet.
   private final BitSet filling = new BitSet();
 
-  /// The restore that has sent the last page, and how many values it has stored in a row.
-  private Map.Entry<Long, Long> latest = Map.entry(0L, 0L);
+  /// The restore that has sent the last page.
+  private long restore;
+
+  /// How many values it has stored in a row.
+  private long storedValues;
 
   private boolean isDiskFull;
 
@@ -108,7 +110,8 @@ public final class PageReceiver {
       answer(from, page, false, turn);
       return;
     }
-    latest = Map.entry(page.restore(), storedBy(page.restore()) + registers.size());
+    storedValues = storedBy(page.restore()) + registers.size();
+    restore = page.restore();
     taken.put(page.number(), false);
     if (taken.size() > REMEMBERED) {
       taken.pollFirstEntry();
@@ -134,8 +137,8 @@ public final class PageReceiver {
         .allMatch(each -> marks.isNew(each.partition(), each.key()) && seen.add(each.key()));
   }
 
-  private long storedBy(long restore) {
-    return latest.getKey() == restore ? latest.getValue() : 0;
+  private long storedBy(long id) {
+    return id == restore ? storedValues : 0;
   }
 
   private void answer(Peer to, Ingest page, boolean isStored, RegisterTurn turn) {
