@@ -3,6 +3,7 @@ package io.trefoil.cli.access;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
+import io.trefoil.files.Folders;
 import io.trefoil.files.OwnerOnly;
 import io.trefoil.files.TextFile;
 import io.trefoil.runtime.access.NodeCertificate;
@@ -19,11 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,8 +47,6 @@ final class ClusterFolder {
   /// What all nodes have. Their folders have links, so one change of the file reaches all of them.
   private static final List<String> SHARED = List.of(TOKENS, PEER_KEYS, NODE_TOKEN, AUTHORITY);
 
-  private static final int SEEDS = 3;
-
   private final Path path;
   private final int days;
 
@@ -69,7 +66,7 @@ final class ClusterFolder {
   /// Writes it for a new cluster.
   void create(String cluster, List<ClusterNode> nodes, List<String> sharedNames)
       throws IOException {
-    String seeds = seedsOf(nodes);
+    String seeds = new ClusterLayout(nodes).seeds("").value();
     createWhole(
         path,
         folder -> {
@@ -100,59 +97,107 @@ final class ClusterFolder {
         });
   }
 
-  /// The first node of each of the first machines.
-  private static String seedsOf(List<ClusterNode> nodes) {
-    return nodes.stream()
-        .collect(
-            Collectors.toMap(
-                node -> node.host().address(),
-                ClusterNode::peerAddress,
-                (first, _) -> first,
-                LinkedHashMap::new))
-        .values()
-        .stream()
-        .limit(SEEDS)
-        .collect(Collectors.joining(","));
+  /// Gives all nodes, also later ones, these settings.
+  void set(List<SharedSetting> settings) throws IOException {
+    for (SharedSetting setting : settings) {
+      set(setting);
+    }
   }
 
-  /// Gives a cluster with fewer than three seeds more of them. With one it could not grow, and two
-  /// could found an empty cluster if they started without their disks.
-  ///
-  /// @return the nodes whose settings have changed
-  List<ClusterNode> addSeeds(List<ClusterNode> added) throws IOException {
-    List<ClusterNode> present = layout().nodes();
-    String seeds = seedsOf(Stream.concat(present.stream(), added.stream()).toList());
-    UnaryOperator<String> change =
-        text ->
-            text.replaceAll(
-                "(?m)^(trefoil\\.cluster\\.seeds\\h*=)[^,\\r\\n]*(,[^,\\r\\n]*)?$",
-                "$1" + Matcher.quoteReplacement(seeds));
-    edit(path.resolve(COMMON), change);
+  private List<ClusterNode> set(SharedSetting setting) throws IOException {
     List<ClusterNode> changed = new ArrayList<>();
-    for (ClusterNode node : present) {
-      if (edit(nodeFolder(node).resolve(SETTINGS), change)) {
+    for (ClusterNode node : layout().nodes()) {
+      if (edit(nodeFolder(node).resolve(SETTINGS), setting.shifted(node.place())::in)) {
         changed.add(node);
       }
     }
+    edit(path.resolve(COMMON), setting::in);
     return changed;
+  }
+
+  /// Makes the seeds fit the nodes.
+  ///
+  /// @return the nodes whose settings have changed
+  List<ClusterNode> updateSeeds() throws IOException {
+    return set(
+        layout().seeds(settingsIn(path.resolve(COMMON)).getProperty(ClusterLayout.SEEDS_KEY, "")));
   }
 
   /// Writes the folders of more nodes.
   void add(List<ClusterNode> nodes) throws IOException {
+    List<SharedSetting> shared = sharedSettings();
     for (ClusterNode node : nodes) {
-      createWhole(nodeFolder(node), folder -> fill(folder, node));
+      createWhole(nodeFolder(node), folder -> fill(folder, node, shared));
     }
   }
 
-  private void fill(Path folder, ClusterNode node) throws IOException {
+  /// The common settings, and those that an operator has added to every node's file.
+  private List<SharedSetting> sharedSettings() throws IOException {
+    Properties common = settingsIn(path.resolve(COMMON));
+    List<SharedSetting> shared = new ArrayList<>(listed(common, 0));
+    List<List<SharedSetting>> own = new ArrayList<>();
+    for (ClusterNode node : layout().nodes()) {
+      own.add(listed(settingsIn(nodeFolder(node).resolve(SETTINGS)), node.place()));
+    }
+    own.stream()
+        .limit(1)
+        .flatMap(List::stream)
+        .filter(
+            each ->
+                !common.containsKey(each.key())
+                    && own.stream().allMatch(other -> other.contains(each)))
+        .forEach(shared::add);
+    return shared;
+  }
+
+  private static List<SharedSetting> listed(Properties settings, int place) {
+    return settings.stringPropertyNames().stream()
+        .sorted()
+        .map(key -> new SharedSetting(key, settings.getProperty(key)).shifted(-place))
+        .filter(setting -> !setting.isOwn() && !setting.value().isEmpty())
+        .toList();
+  }
+
+  /// Moves the folders of nodes out of `nodes`. In a rehearsal they have data, so none is deleted.
+  ///
+  /// @return the folder that has them now
+  Path remove(List<ClusterNode> nodes) throws IOException {
+    Path removed =
+        Files.createDirectories(Folders.unusedIn(path.resolve("removed")), OwnerOnly.FOLDER);
+    for (ClusterNode node : nodes) {
+      Folders.move(nodeFolder(node), removed.resolve(node.name()));
+    }
+    return removed;
+  }
+
+  /// The nodes' copies of shared files that differ from the original. Some editors, and `cp -r`,
+  /// turn links into copies, which later changes do not reach.
+  List<Path> staleCopies() throws IOException {
+    List<Path> stale = new ArrayList<>();
+    for (ClusterNode node : layout().nodes()) {
+      for (String name : SHARED) {
+        Path copy = nodeFolder(node).resolve(name);
+        if (Files.exists(copy)
+            && Files.exists(path.resolve(name))
+            && Files.mismatch(copy, path.resolve(name)) >= 0) {
+          stale.add(copy);
+        }
+      }
+    }
+    return stale;
+  }
+
+  private void fill(Path folder, ClusterNode node, List<SharedSetting> shared) throws IOException {
     for (String name : SHARED) {
       Files.createLink(folder.resolve(name), path.resolve(name));
     }
     certify(folder, node);
     Files.createDirectory(folder.resolve(SETTINGS).getParent(), OwnerOnly.FOLDER);
-    write(
-        folder.resolve(SETTINGS),
-        TextFile.read(path.resolve(COMMON)).strip() + "\n\n# This node.\n" + node.settings());
+    String common = TextFile.read(path.resolve(COMMON));
+    for (SharedSetting setting : shared) {
+      common = setting.shifted(node.place()).in(common);
+    }
+    write(folder.resolve(SETTINGS), common.strip() + "\n\n# This node.\n" + node.settings());
     write(
         folder.resolve(CLIENT),
         """

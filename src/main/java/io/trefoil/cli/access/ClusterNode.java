@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 /// @param name the node's name, which is also that of its folder
 record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) {
 
+  /// The most nodes on one machine.
+  static final int MAX_PER_MACHINE = 32;
+
   private static final int PEER_PORT = 7400;
   private static final int CLIENT_PORT = 8443;
 
@@ -55,6 +58,17 @@ record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) 
     return host.isLoopback()
         ? own + "trefoil.peer.host=%1$s\nquarkus.http.host=%1$s\n".formatted(host.address())
         : own;
+  }
+
+  /// Its place among the nodes of its machine, from 0.
+  int place() {
+    int place = peerPort - PEER_PORT;
+    return place > 0 && place < MAX_PER_MACHINE ? place : 0;
+  }
+
+  /// Whether this is its name, or that of its machine.
+  boolean isCalled(String text) {
+    return name.equals(text) || host.name().equals(text);
   }
 
   /// The same node at another address.

@@ -1,6 +1,7 @@
 package io.trefoil.cli.access;
 
 import io.trefoil.runtime.settings.ProgramName;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -11,14 +12,36 @@ final class InitAdvice {
   static final String RENEWED =
       "Copy each node's node.pem over the old one. The node uses it two seconds later.";
 
+  static final String SET =
+      """
+      Copy each node's config/application.properties over the old one. It counts from the node's
+      next start; restart running nodes one by one.""";
+
   private InitAdvice() {}
+
+  /// How to finish a removal.
+  static String remove(Path folder, boolean haveSeedsChanged) {
+    String moved = "These nodes are left. The folders of the others are now in " + folder + ".";
+    String seeds =
+        """
+
+        The seeds have changed: copy each node's config/application.properties over the old one.
+        The nodes need no restart now.""";
+    return haveSeedsChanged ? moved + seeds : moved;
+  }
+
+  /// What to do with a node's copy of a shared file that differs from the original.
+  static String stale(Path copy, Path folder) {
+    return "%s differs from %s; copy the right one over the other"
+        .formatted(copy, folder.resolve(copy.getFileName()));
+  }
 
   /// What to do first with the nodes whose seeds have changed; empty if there are none.
   static String newSeeds(List<ClusterNode> nodes) {
     return nodes.isEmpty()
         ? ""
         : """
-        The cluster had fewer than three seeds, so their list has changed. First restart %s
+        The list of seeds has changed. First restart %s, one by one,
         with the new config/application.properties from its folder here.
 
         """

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -29,25 +31,24 @@ import picocli.CommandLine.Option;
     header = "Write the keys, certificates and settings for a cluster of several machines.",
     description =
         "Writes a folder for each node, and a context for this command line. Copy each folder to"
-            + " its machine, and start the node there. Keep the rest: it is needed to add a node"
-            + " and to renew certificates. Only --renew and --move replace files, and --add if the cluster has fewer than three seeds.",
+            + " its machine, and start the node there. Keep the rest: it is needed for each later change, and to recover a lost cluster. No node is contacted.",
     footer = {
       "  trefoil init --hosts a.example,b.example,c.example",
       "  trefoil init --hosts a=10.0.0.1,b=10.0.0.2,c=10.0.0.3 --name shop    # without DNS",
       "  trefoil init --hosts a.example,b.example,c.example --nodes-per-machine 4",
       "  trefoil init --hosts a=127.0.1.1,b=127.0.1.2,c=127.0.1.3             # a rehearsal",
       "  trefoil init --add d=10.0.0.4",
+      "  trefoil init --remove a",
+      "  trefoil init --set trefoil.resp.port=6379",
       "  trefoil init --move c=10.0.0.33",
       "  trefoil init --renew --shared-names store.example",
       "  trefoil init --renew"
     })
 public final class InitCommand extends ResultCommand {
 
-  private static final int MAX_NODES_PER_MACHINE = 32;
+  @ArgGroup private Task task = new Task();
 
-  @ArgGroup private Task task;
-
-  /// Exactly one of these is given.
+  /// At most one of these is given.
   static final class Task {
 
     @Option(
@@ -63,6 +64,14 @@ public final class InitCommand extends ResultCommand {
     List<String> added;
 
     @Option(
+        names = "--remove",
+        split = ",",
+        paramLabel = "NAME",
+        description =
+            "Machines or nodes that are decommissioned and stopped, or lost. Other nodes replace them as seeds.")
+    List<String> removed;
+
+    @Option(
         names = "--move",
         paramLabel = "NAME=ADDRESS",
         description = "Give a machine, with all its nodes, a new address.")
@@ -70,6 +79,10 @@ public final class InitCommand extends ResultCommand {
 
     @Option(names = "--renew", description = "Give all nodes new certificates.")
     boolean isRenewal;
+
+    boolean isEmpty() {
+      return hosts == null && added == null && removed == null && moved == null && !isRenewal;
+    }
   }
 
   @Option(
@@ -111,6 +124,13 @@ public final class InitCommand extends ResultCommand {
               + " a load balancer's. Later certificates keep them.")
   private List<String> sharedNames = new ArrayList<>();
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description =
+          "Alone or with --hosts: a setting for all nodes, also later ones. An empty value removes it. Can be given several times.")
+  private List<String> settings = new ArrayList<>();
+
   /// The variables that tell where the contexts are.
   Map<String, String> environment = System.getenv();
 
@@ -118,32 +138,43 @@ public final class InitCommand extends ResultCommand {
   protected void run() {
     checkOptions();
     var folder = new ClusterFolder(directory, days);
+    List<SharedSetting> shared = settings.stream().map(SharedSetting::parse).toList();
     try {
-      if (task.hosts != null) {
-        create(folder, new ClusterLayout(List.of()).place(hostsOf(task.hosts), nodesPerMachine));
+      if (task.isEmpty()) {
+        folder.set(shared);
+        report(folder, folder.layout().nodes(), InitAdvice.SET);
+      } else if (task.hosts != null) {
+        create(
+            folder,
+            new ClusterLayout(List.of()).place(hostsOf(task.hosts), nodesPerMachine),
+            shared);
       } else if (task.added != null) {
-        List<ClusterNode> nodes = folder.layout().place(hostsOf(task.added), nodesPerMachine);
-        List<ClusterNode> changed = folder.addSeeds(nodes);
-        folder.add(nodes);
-        report(folder, nodes, InitAdvice.newSeeds(changed) + InitAdvice.start(folder, nodes));
+        add(folder);
+      } else if (task.removed != null) {
+        remove(folder);
       } else if (task.moved != null) {
         move(folder, ClusterHost.parse(task.moved));
       } else {
         report(folder, folder.renew(sharedNames), InitAdvice.RENEWED);
       }
+      folder.staleCopies().forEach(copy -> console.message(InitAdvice.stale(copy, directory)));
     } catch (IOException error) {
       throw new CommandFailedException(ExitCode.USAGE, FileErrors.message(directory, error));
     }
   }
 
   private void checkOptions() {
-    if (task == null) {
+    if (task.isEmpty() && settings.isEmpty()) {
       throw new CommandFailedException(
           ExitCode.USAGE,
-          "give --hosts for a new cluster, or --add, --move or --renew for an existing one");
+          "give --hosts for a new cluster, or --add, --remove, --move, --set or --renew for an existing one");
+    }
+    if (!task.isEmpty() && task.hosts == null && !settings.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.USAGE, "--set changes all nodes; use it alone, or with --hosts");
     }
     OptionCheck.between("--days", days, 1, CertificateAuthority.DAYS);
-    OptionCheck.between("--nodes-per-machine", nodesPerMachine, 1, MAX_NODES_PER_MACHINE);
+    OptionCheck.between("--nodes-per-machine", nodesPerMachine, 1, ClusterNode.MAX_PER_MACHINE);
     if (nodesPerMachine > 1 && task.hosts == null && task.added == null) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--nodes-per-machine needs --hosts or --add");
@@ -162,7 +193,8 @@ public final class InitCommand extends ResultCommand {
     return (texts.isEmpty() ? List.of("") : texts).stream().map(ClusterHost::parse).toList();
   }
 
-  private void create(ClusterFolder folder, List<ClusterNode> nodes) throws IOException {
+  private void create(ClusterFolder folder, List<ClusterNode> nodes, List<SharedSetting> shared)
+      throws IOException {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,39}")) {
       throw new CommandFailedException(
           ExitCode.USAGE, "--name is '" + name + "'; it has up to 40 letters, digits, - and _");
@@ -175,6 +207,7 @@ public final class InitCommand extends ResultCommand {
               .formatted(contexts, name));
     }
     folder.create(name, nodes, sharedNames);
+    folder.set(shared);
     addContext(contexts, nodes);
     if (nodes.size() < ClusterLayout.REPLICAS) {
       console.message("with fewer than three nodes, the cluster survives no failure");
@@ -223,17 +256,53 @@ public final class InitCommand extends ResultCommand {
     }
   }
 
+  private void add(ClusterFolder folder) throws IOException {
+    ClusterLayout before = folder.layout();
+    List<ClusterNode> nodes = before.place(hostsOf(task.added), nodesPerMachine);
+    folder.add(nodes);
+    List<ClusterNode> changed =
+        folder.updateSeeds().stream().filter(before.nodes()::contains).toList();
+    updateContext(folder, before);
+    report(folder, nodes, InitAdvice.newSeeds(changed) + InitAdvice.start(folder, nodes));
+  }
+
+  private void remove(ClusterFolder folder) throws IOException {
+    ClusterLayout before = folder.layout();
+    Path removed =
+        folder.remove(before.removing(task.removed.isEmpty() ? List.of("") : task.removed));
+    boolean haveSeedsChanged = !folder.updateSeeds().isEmpty();
+    updateContext(folder, before);
+    report(folder, folder.layout().nodes(), InitAdvice.remove(removed, haveSeedsChanged));
+  }
+
   private void move(ClusterFolder folder, ClusterHost target) throws IOException {
-    var change = new AddressChange(folder.layout().moving(target), target.address());
+    ClusterLayout before = folder.layout();
+    var change = new AddressChange(before.moving(target), target.address());
     boolean haveSeedsChanged = folder.move(change);
-    String key = folder.clusterName() + ".endpoint";
+    updateContext(folder, before);
+    report(folder, change.moved(), InitAdvice.move(change, haveSeedsChanged));
+  }
+
+  private void updateContext(ClusterFolder folder, ClusterLayout before) throws IOException {
+    Pattern line =
+        Pattern.compile(
+            "(?m)^(\\h*"
+                + Pattern.quote(folder.clusterName())
+                + "\\.endpoint\\h*=\\h*)([^#\\r\\n]*[^#\\s])");
+    ClusterLayout after = folder.layout();
     Path contexts = ClientProfile.location(environment);
     try {
-      ClusterFolder.edit(contexts, text -> change.inEndpoints(text, key));
+      ClusterFolder.edit(
+          contexts,
+          text ->
+              line.matcher(text)
+                  .replaceAll(
+                      found ->
+                          "$1"
+                              + Matcher.quoteReplacement(after.endpoints(found.group(2), before))));
     } catch (IOException error) {
       console.message("the context was not changed: " + FileErrors.message(contexts, error));
     }
-    report(folder, change.moved(), InitAdvice.move(change, haveSeedsChanged));
   }
 
   private void report(ClusterFolder folder, List<ClusterNode> nodes, String advice)

@@ -16,11 +16,16 @@ import org.eclipse.microprofile.config.Config;
 /// @param isDuration whether its value is a duration
 /// @param min as in [Bounds]; empty if it has no bounds
 /// @param max as in [Bounds]
-record Setting(String key, boolean isDuration, String min, String max) {
+public record Setting(String key, boolean isDuration, String min, String max) {
 
   /// All settings, in order of key. The builder of a native executable makes this list, so the
   /// native executable needs no reflection.
   static final List<Setting> ALL = declaredIn(TrefoilSettings.class, "trefoil");
+
+  /// Whether there is a setting with this full name.
+  public static boolean exists(String key) {
+    return ALL.stream().map(Setting::key).anyMatch(key::equals);
+  }
 
   /// Its name as an environment variable.
   String variable() {

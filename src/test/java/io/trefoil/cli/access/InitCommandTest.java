@@ -64,6 +64,19 @@ class InitCommandTest {
     for (String move : List.of("a", "d=10.0.0.4", "c=10.0.0.1", "a=127.0.0.1")) {
       assertEquals(2, init("--move=" + move), move);
     }
+    for (String names : List.of("d", "a,d", "a,b.example,c", ",")) {
+      assertEquals(2, init("--remove=" + names), names);
+    }
+    for (String setting :
+        List.of(
+            "trefoil.resp.port",
+            "trefoil.resp.prot=1",
+            "trefoil.resp.port=x",
+            "trefoil.node.name=x",
+            "trefoil.memory=1G\nx=y")) {
+      assertEquals(2, init("--set=trefoil.lease=5s", "--set=" + setting), setting);
+    }
+    assertEquals(2, init("--renew", "--set=trefoil.lease=5s"));
     assertEquals(before, files());
 
     Files.move(home.resolve("cluster"), home.resolve("moved"));
@@ -94,6 +107,71 @@ class InitCommandTest {
               .contains("seeds=10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400\n"));
     }
     assertTrue(captured.out().contains("First restart a"), captured.out());
+  }
+
+  @Test
+  void aRemovedSeedIsReplacedAndNeverComesBack() throws IOException {
+    init("--hosts=b=10.0.0.2,c=10.0.0.3,d=10.0.0.4", "--nodes-per-machine=2");
+    init("--add=a=10.0.0.1,e=10.0.0.5");
+    assertHas("cluster.properties", "seeds=10.0.0.2:7400,10.0.0.3:7400,10.0.0.4:7400\n");
+    String certificate = text("nodes/b-1/node.pem");
+    assertEquals(0, init("--remove=b,c-1"), captured.err());
+    assertTrue(captured.out().contains("The seeds have changed"), captured.out());
+    init("--add=f=10.0.0.6");
+    init("--renew");
+
+    for (String node : List.of("a", "c-2", "d-2", "f")) {
+      assertHas(
+          "nodes/" + node + "/config/application.properties",
+          "seeds=10.0.0.4:7400,10.0.0.1:7400,10.0.0.3:7401\n");
+    }
+    assertHas(
+        "../trefoil/config",
+        "endpoint = https://10.0.0.1:8443,https://10.0.0.3:8444,https://10.0.0.4:8443,"
+            + "https://10.0.0.4:8444,https://10.0.0.5:8443,https://10.0.0.6:8443\n");
+    assertEquals(certificate, text("removed/1/b-1/node.pem"));
+  }
+
+  @Test
+  void aContextOfALoadBalancerStays() throws IOException {
+    init(HOSTS);
+    String context = "trefoil.endpoint = https://store.example:8443 # the balancer\n";
+    Files.writeString(home.resolve("trefoil/config"), context);
+    assertEquals(0, init("--add=d=10.0.0.4"), captured.err());
+    assertEquals(context, text("../trefoil/config"));
+  }
+
+  @Test
+  void laterNodesKeepTheSettingsThatAllHave() throws IOException {
+    init(
+        HOSTS, "--set=trefoil.resp.port=6379", "--set=trefoil.lease=5s", "--set=quarkus.x=a\\b #c");
+    for (String node : List.of("a", "b.example", "c")) {
+      String file = "nodes/" + node + "/config/application.properties";
+      String added = "trefoil.health-port = 9000\ntrefoil.memory=" + node.length() + "G\n";
+      Files.writeString(home.resolve("cluster/" + file), text(file) + added);
+    }
+    assertEquals(0, init("--set=trefoil.lease="), captured.err());
+    assertEquals(0, init("--add=d=10.0.0.4", "--nodes-per-machine=2"), captured.err());
+    init("--add=e=10.0.0.5");
+
+    assertHas("nodes/a/config/application.properties", "resp.port=6379\n", "memory=1G\n");
+    assertHas("nodes/d-2/config/application.properties", "resp.port=6380\n", "health-port=9001\n");
+    String last = "nodes/e/config/application.properties";
+    assertHas(last, "resp.port=6379\n", "health-port=9000\n", "x=a\\\\b \\#c\n");
+    assertFalse(text(last).matches("(?s).*(lease|memory).*"), text(last));
+  }
+
+  @Test
+  void aCopyThatHasMissedAChangeIsNamed() throws IOException {
+    init(HOSTS);
+    String old = text("tokens");
+    Files.delete(home.resolve("cluster/nodes/c/tokens"));
+    Files.writeString(home.resolve("cluster/nodes/c/tokens"), old);
+    new TokenFile(home.resolve("cluster/tokens")).revoke("admin", "");
+
+    assertEquals(0, init("--set=trefoil.cluster.await-restore=true"), captured.err());
+    assertEquals(1, captured.err().lines().count(), captured.err());
+    assertTrue(captured.err().contains("nodes/c/tokens differs from"), captured.err());
   }
 
   @Test
