@@ -136,7 +136,7 @@ updateStrategy: {type: RollingUpdate}
 
 scaleDown:
   # -- Runs a job before each upgrade and rollback. It moves all data off the pods that the new revision no longer
-  # has, and takes members back in that an interrupted run had begun to take out.
+  # has, and takes members back in that an earlier run has taken out.
   enabled: true
   # -- Seconds that the job may take. After that the upgrade fails, and no pod is removed. Helm itself waits 5
   # minutes: give it more with --timeout.

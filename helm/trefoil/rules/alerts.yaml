@@ -47,12 +47,12 @@
     runbook_url: "@RUNBOOKS@/TrefoilDiskFull.md"
 - alert: TrefoilBackupOld
   expr: >-
-    time() - max(kube_cronjob_status_last_successful_time{namespace="@NAMESPACE@",cronjob="@NAME@-backup"}
-    or kube_cronjob_created{namespace="@NAMESPACE@",cronjob="@NAME@-backup"}) > @BACKUP_HOURS@ * 3600
+    time() - (max(trefoil_last_backup_seconds{job="@JOB@",namespace="@NAMESPACE@"} > 0)
+    or min(process_start_time_seconds{job="@JOB@",namespace="@NAMESPACE@"})) > @BACKUP_HOURS@ * 3600
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: "The last backup is {{ $value | humanizeDuration }} old."
+    summary: "No backup has finished for {{ $value | humanizeDuration }}."
     runbook_url: "@RUNBOOKS@/TrefoilBackupOld.md"
 - alert: TrefoilWaitsForRestore
   expr: max(trefoil_cluster_closed{job="@JOB@",namespace="@NAMESPACE@"}) == 1

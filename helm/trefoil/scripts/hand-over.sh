@@ -1,5 +1,5 @@
 # Makes the cluster ready for COUNT pods: the members of later pods hand over their data, and an earlier
-# one that was to be taken out stays. It may be repeated at any time.
+# one that was taken out comes back. It may be repeated at any time.
 #   hand-over.sh SET COUNT SECONDS [REPLICATION]    SET is the StatefulSet, SECONDS the time to become stable
 set -eu
 set_name=$1 count=$2 seconds=$3 factor=${4:-3}
@@ -25,7 +25,7 @@ if [ "$code" = 3 ] || [ "${members#*\"active\"}" = "$members" ]; then
 fi
 
 # Each field is a line: "name" : "oak-0", and a member's name comes before its status.
-leaving= name=
+leaving= name= decommissioned=
 while read -r field _ value; do
   value=${value%,} && value=${value#\"} && value=${value%\"}
   # The disruption budget for five replicas would let two of three go at once.
@@ -33,6 +33,7 @@ while read -r field _ value; do
     echo "cluster.replication is 5, but the cluster keeps 3 replicas. First run 'trefoil replication 5' with five pods."
     exit 1
   fi
+  [ "$field" != '"decommissioned"' ] || decommissioned=$value
   [ "$field" != '"name"' ] || name=$value
   [ "$field" = '"status"' ] || continue
   status=$value
@@ -51,6 +52,13 @@ while read -r field _ value; do
 done <<END
 $members
 END
+
+# These stay out even if their pods start again, on the volumes of before.
+ordinal=0
+while [ "$ordinal" -lt "$count" ]; do
+  case $decommissioned in *"\"$set_name-$ordinal\""*) trefoil recommission "$set_name-$ordinal" ;; esac
+  ordinal=$((ordinal + 1))
+done
 
 for name in $leaving; do
   trefoil decommission "$name" --watch

@@ -609,7 +609,7 @@ paths:
       description: |
         Writes a line to the audit log and an event to the timeline, with the client and the prefix. No key
         is changed. Call it before a loop that deletes, restores or saves many keys. A backup needs the role
-        `operator`, and the others need the role `writer` for the prefix.
+        `backup`, and the others need the role `writer` for the prefix.
       parameters:
         - name: action
           in: query
@@ -735,6 +735,8 @@ paths:
                 blocked: []
                 cloned: false
                 soleSeed: false
+                decommissioned: []
+                lastBackup: {finished: '2026-11-23T02:00:00.250Z', secondsAgo: 600}
                 busiest: {keyShare: 0.02, clientShare: 0.4}
                 members:
                   - name: node-1
@@ -1159,6 +1161,16 @@ paths:
       description: The member gets its share of the ring back.
       responses:
         '202': {$ref: '#/components/responses/CommandAccepted'}
+        '200':
+          description: The node has left the cluster map, and joins as soon as it runs.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [name, replicas]
+                properties:
+                  name: {type: string, description: The operator's name for it.}
+                  replicas: {type: integer, description: Always 0.}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1249,6 +1261,22 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/OpenRefused'}
         '503': {$ref: '#/components/responses/StewardSilent'}
+  /v1/cluster/last-backup:
+    post:
+      operationId: recordBackup
+      tags: [Cluster]
+      summary: Record that a backup has finished
+      description: |
+        `trefoil backup` sends this when it has saved all keys. The cluster's time becomes `lastBackup` of the cluster, and
+        the metric `trefoil_last_backup_seconds`. It needs the role `backup`.
+      responses:
+        '204':
+          description: It is recorded.
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/Overloaded'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/DiskFull'}
   /v1/cluster/council:force:
     post:
       operationId: forceCouncil
@@ -2051,7 +2079,7 @@ components:
       type: object
       required: [summary, name, id, epoch, version, versionHeldBy, state, replaces, stable, council, steward,
         replication, outage, waitingFor, forcedEpoch, secondsSinceForced, damaged, damagedAt, outdated, awaited, silent, starting, far,
-        blocked, cloned, soleSeed, busiest, partitions, members, activities]
+        blocked, cloned, soleSeed, decommissioned, lastBackup, busiest, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -2131,6 +2159,17 @@ components:
           type: array
           items: {type: string}
         soleSeed: {type: boolean, description: Whether the answering node has only one seed.}
+        decommissioned:
+          description: Names of the nodes that have left the map after a decommission. They stay out until they are recommissioned.
+          type: array
+          items: {type: string}
+        lastBackup:
+          description: The last backup of all keys; null while the answering node could not read it.
+          type: [object, 'null']
+          required: [finished, secondsAgo]
+          properties:
+            finished: {type: [string, 'null'], format: date-time, description: When it finished; null if there was none.}
+            secondsAgo: {type: [integer, 'null'], format: int64, description: How long ago that was.}
         busiest:
           description: The shares, from 0 to 1, of the time of all requests in the last minute.
           type: object
@@ -2456,7 +2495,7 @@ components:
             type: object
             required: [role, prefix]
             properties:
-              role: {type: string, enum: [reader, writer, scripter, operator], description: A writer also reads. An operator has all roles.}
+              role: {type: string, enum: [reader, writer, scripter, backup, operator], description: The roles writer and backup also read. An operator has all roles.}
               prefix: {type: string, description: The keys that the role is for; empty for all.}
         expires: {type: [string, 'null'], description: When the token ends (RFC 3339); null if it names no end.}
     Routes:

@@ -1,7 +1,7 @@
 import { requestJson, token } from "./api.js";
 import { Store } from "./view.js";
 
-const ROLES = ["reader", "writer", "operator"];
+const ROLES = ["reader", "backup", "writer", "operator"];
 const RECHECK_MS = 15_000;
 
 /** Who uses the console. */

@@ -13,7 +13,6 @@ import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.RequestTarget;
 import io.trefoil.api.memory.UnreadAnswers;
 import io.trefoil.runtime.access.Need;
-import io.trefoil.runtime.access.Role;
 import io.trefoil.service.AccessLog;
 import io.trefoil.service.Authenticator;
 import io.trefoil.service.Caller;
@@ -144,7 +143,7 @@ public class AccessPolicy {
         http, RequestOptions.isRestore(http.request().headers()) ? caller.restoring() : caller);
     unreadAnswers.authenticated(http.request(), caller.client());
     unreadAnswers.admitStream(http, caller.client());
-    if (need.filter(each -> each.role() == Role.OPERATOR).isPresent()
+    if (need.filter(each -> each.role().isPrivileged()).isPresent()
         && RequestCheck.READ_METHODS.contains(http.request().method())) {
       log.read(caller, target.path() + (target.query().isEmpty() ? "" : "?" + target.query()));
     }

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.Counter;
 import io.smallrye.mutiny.Uni;
 import io.trefoil.runtime.access.Need;
-import io.trefoil.runtime.access.Role;
 import io.trefoil.runtime.observe.AuditLog;
 import io.trefoil.runtime.observe.LogLimit;
 import io.trefoil.service.problem.Problem;
@@ -134,7 +133,7 @@ public class AccessLog {
         Problem.of(
             ProblemKind.FORBIDDEN,
             mistakes.isEmpty() ? detail : detail + " " + mistakes.getFirst()),
-        (need.role() == Role.OPERATOR ? limits.adminCommands() : limits.others()).next());
+        (need.role().isPrivileged() ? limits.adminCommands() : limits.others()).next());
   }
 
   private synchronized ClientLimits limitsOf(String client) {

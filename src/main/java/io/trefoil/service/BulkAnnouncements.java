@@ -37,12 +37,12 @@ public final class BulkAnnouncements {
             "at most " + PER_SECOND + " bulk operations a second");
   }
 
-  /// Announces a loop of the client. A backup needs the role `operator`, as its snapshot does. The
+  /// Announces a loop of the client. A backup needs the role `backup`, as its snapshot does. The
   /// other actions need the role `writer` for the prefix.
   ///
   /// @param prefix empty for all keys
   public Uni<Void> announce(Caller caller, Action action, String prefix) {
-    caller.require(action == Action.BACKUP ? Need.of(Role.OPERATOR) : Need.of(Role.WRITER, prefix));
+    caller.require(action == Action.BACKUP ? Need.of(Role.BACKUP) : Need.of(Role.WRITER, prefix));
     return note(caller, action, prefix, Optional.empty());
   }
 

@@ -237,6 +237,7 @@ public final class Simulation {
         .forEach(world::apply);
     world.apply(new Fault.Heal());
     giveUpLostDisks();
+    recommission();
     world.apply(new Fault.Links(LinkQuality.GOOD));
     world.run(CALM_WITHIN);
     if (changesMaps()
@@ -275,6 +276,17 @@ public final class Simulation {
           .awaitedInVain()
           .forEach(host -> world.apply(new Fault.ChangeStatus(host.number(), MemberStatus.LOST)));
       world.after(CALM_WITHIN, this::giveUpLostDisks);
+    }
+  }
+
+  /// Brings back the nodes that were decommissioned and run again, from now on.
+  private void recommission() {
+    if (changesMaps()) {
+      world.running().stream()
+          .filter(
+              host -> host.node().map().filter(map -> map.isDecommissioned(host.id())).isPresent())
+          .forEach(host -> world.apply(new Fault.ChangeStatus(host.number(), MemberStatus.ACTIVE)));
+      world.after(NOTICED_WITHIN.dividedBy(2), this::recommission);
     }
   }
 

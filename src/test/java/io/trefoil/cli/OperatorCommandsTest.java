@@ -165,6 +165,40 @@ class OperatorCommandsTest {
     assertTrue(captured.err().contains("5 replicas need as many nodes"), captured.err());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{\"finished\":null}|lastBackup none",
+        "{\"finished\":\"T\",\"secondsAgo\":130}|lastBackup 2 min ago, at T",
+        "{\"finished\":\"T\",\"secondsAgo\":300000}|lastBackup 3 days ago, at T",
+        "null|epoch 1"
+      })
+  void theLastBackupIsShownIfTheNodeKnowsIt(String json, String lastLine) {
+    keep("/v1/cluster", "{\"members\":[],\"epoch\":1,\"lastBackup\":" + json + "}");
+    assertEquals(0, captured.run("cluster", "-e", store.endpoint()));
+    assertTrue(captured.out().replaceAll(" +", " ").endsWith(lastLine + "\n"), captured.out());
+  }
+
+  @Test
+  void eventsAreListedInTheOrderInWhichTheyHappened() {
+    keep(
+        "/v1/cluster/timeline",
+        """
+        {"missing":["c"],"events":[
+          {"time":"2027-01-04T09:17:02.140Z","node":"a","message":"Keys are deleted.","prefix":"x/","by":"ann"},
+          {"time":"2027-01-04T09:17:02Z","node":"b","message":"b has started.","by":null}]}
+        """);
+    assertEquals(0, captured.run("cluster", "--events", "-e", store.endpoint()));
+    assertEquals(
+        """
+        2027-01-04T09:17:02Z  b  b has started.
+        2027-01-04T09:17:02Z  a  Keys are deleted. (prefix x/, by ann)
+        """,
+        captured.out());
+    assertTrue(captured.err().contains("events of c are not known"), captured.err());
+  }
+
   @Test
   void aRecommissionIsSaid() {
     next(202, member("active", 7));

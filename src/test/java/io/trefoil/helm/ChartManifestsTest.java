@@ -388,6 +388,11 @@ class ChartManifestsTest {
     assertTrue(expression.endsWith(" > 3 * 3600"), expression);
   }
 
+  @Test
+  void withoutScheduledBackupsNoneIsEverOld() {
+    assertTrue(Chart.text("metrics: {prometheusRule: {enabled: true}}").contains(" > Inf * 3600"));
+  }
+
   private static List<String> expressionsOf(String alert) {
     PrometheusRule rules = Chart.of(Chart.EVERYTHING).one(PrometheusRule.class, "birch-trefoil");
     return rules.getSpec().getGroups().getFirst().getRules().stream()

@@ -75,6 +75,20 @@ class ChartScriptsTest {
   }
 
   @Test
+  void podsThatWereTakenOutMayJoinAgainWhenTheyAreWanted() throws Exception {
+    String cluster =
+        """
+        {"decommissioned":["oak-3","oak-40","old-oak-2","oak-5","oak-4"],"members":[{"name":"oak-0","status":"active"}]}
+        """;
+    Files.writeString(folder.resolve("members"), printed(cluster));
+    standIn("trefoil", "[ $1 != cluster ] || cat '" + folder.resolve("members") + "'");
+    assertExit(0, script("hand-over", "oak", "5", "90"));
+    assertEquals(
+        "trefoil cluster --json\ntrefoil recommission oak-3\ntrefoil recommission oak-4\n",
+        calls());
+  }
+
+  @Test
   void aClusterWithTheRightPodsIsLeftAlone() throws Exception {
     standIn("trefoil", printing("oak-0"));
     assertExit(0, script("hand-over", "oak", "3", "90"));

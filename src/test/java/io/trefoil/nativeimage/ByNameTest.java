@@ -56,6 +56,8 @@ class ByNameTest {
           "api.HeadRequests.filter -> Response.ok",
           // A part of what a resource returns (JsonAnswersTest).
           "api.cluster.OperatorResource.member -> Response.accepted",
+          // A map of a text and a number.
+          "api.cluster.OperatorResource.member -> Response.ok",
           // Annotated (JsonAnswersTest).
           "api.cluster.ClusterResource.bodyOf -> ObjectMapper.writeValueAsBytes",
           // Bytes.

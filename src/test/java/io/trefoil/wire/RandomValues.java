@@ -354,7 +354,8 @@ public final class RandomValues {
         oneOf(0L, epoch),
         clusterVersion(),
         oneOf(
-            RestoreState.NONE, RestoreState.CLOSED, RestoreState.CLOSED.opened(bits(), descent())));
+            RestoreState.NONE, RestoreState.CLOSED, RestoreState.CLOSED.opened(bits(), descent())),
+        some(3, this::member));
   }
 
   List<String> descent() {
@@ -388,7 +389,8 @@ public final class RandomValues {
         changed,
         oneOf(0L, base),
         map.version(),
-        map.restoreState());
+        map.restoreState(),
+        map.decommissioned());
   }
 
   private ReplicaSet replicaSet(List<NodeId> ids, long epoch) {

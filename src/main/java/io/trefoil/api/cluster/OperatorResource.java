@@ -26,8 +26,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Admin commands about members, replicas, the council, and the opening of a cluster. Every node
 /// takes them.
@@ -77,7 +77,9 @@ public class OperatorResource {
             : node.noted(request.givenBy(Callers.of(http).publicName()), commandOf(request));
     return switch (request.verb()) {
       case DECOMMISSION, RECOMMISSION ->
-          requireDone(command, ProblemKind.MEMBER_NEEDED).chain(() -> member(request.name()));
+          requireDone(command, ProblemKind.MEMBER_NEEDED)
+              .chain(node::cluster)
+              .map(view -> member(view, request));
       case GIVE_UP ->
           requireDone(command, ProblemKind.MEMBER_NEEDED).map(_ -> Response.noContent().build());
       case PREPARE_STOP ->
@@ -198,14 +200,17 @@ public class OperatorResource {
                     node.noted(request, node.forceCouncil(lost)), ProblemKind.COUNCIL_NOT_LOST));
   }
 
-  private Uni<Response> member(String name) {
-    Function<ClusterView, Object> listed =
-        view ->
-            view.members().stream()
-                .filter(m -> m.name().equals(name) && isListed(m))
-                .findFirst()
-                .orElseThrow(() -> unknownMember(name));
-    return node.cluster().map(listed).map(body -> Response.accepted(body).build());
+  private static Response member(ClusterView view, MemberCommand request) {
+    for (ClusterView.Member member : view.members()) {
+      if (member.name().equals(request.name()) && isListed(member)) {
+        return Response.accepted(member).build();
+      }
+    }
+    if (request.verb() != MemberCommand.Verb.RECOMMISSION) {
+      throw unknownMember(request.name());
+    }
+    // It had left the map, and is no member yet.
+    return Response.ok(Map.of("name", request.name(), "replicas", 0)).build();
   }
 
   private static Uni<CommandResult> requireDone(Uni<CommandResult> command, ProblemKind refused) {
@@ -228,9 +233,13 @@ public class OperatorResource {
   /// A member that is given up may have been evicted before.
   private static void requireMember(ClusterView view, MemberCommand request) {
     boolean givesUp = request.verb() == MemberCommand.Verb.GIVE_UP;
-    if (view.members().stream()
-        .filter(m -> m.name().equals(request.name()))
-        .noneMatch(m -> isListed(m) || givesUp && m.status().isPresent())) {
+    boolean bringsBack =
+        request.verb() == MemberCommand.Verb.RECOMMISSION
+            && view.decommissioned().contains(request.name());
+    if (!bringsBack
+        && view.members().stream()
+            .filter(m -> m.name().equals(request.name()))
+            .noneMatch(m -> isListed(m) || givesUp && m.status().isPresent())) {
       throw unknownMember(request.name());
     }
   }

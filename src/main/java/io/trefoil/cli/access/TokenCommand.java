@@ -32,7 +32,7 @@ public final class TokenCommand extends ResultCommand {
       names = "--role",
       paramLabel = "ROLE",
       description =
-          "What the token allows: reader, writer, scripter (Lua at the Redis port) or operator."
+          "What the token allows: reader, writer, scripter (Lua at the Redis port), backup or operator."
               + " reader and writer can have a prefix"
               + " of keys, as in writer:orders/. Can be given several times.")
   private List<String> roles;

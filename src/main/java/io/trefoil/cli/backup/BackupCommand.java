@@ -75,7 +75,16 @@ public final class BackupCommand extends ResultCommand {
         Trefoil client = nodes.bulk(options.retryTimeout())) {
       var backups = new Backups(target);
       backups.requireUsable();
-      Backup backup = save(target, new ClusterRecords(client), clients);
+      var cluster = new ClusterRecords(client);
+      Backup backup = save(target, cluster, clients);
+      if (options.prefix().isEmpty()) {
+        cluster
+            .recordBackup()
+            .ifPresent(
+                why ->
+                    console.message(
+                        "the backup is complete, but the cluster has not recorded it: " + why));
+      }
       if (retention.isPresent()) {
         prune(backups, backup, retention.get());
       }

@@ -139,6 +139,16 @@ public final class ClusterRecords {
     done(client.send(HttpCall.announcement(action, prefix)));
   }
 
+  /// Tells the cluster that a backup of all keys has finished.
+  ///
+  /// @return why that has failed; empty if it has not
+  Optional<String> recordBackup() {
+    HttpCall call = HttpCall.post(CLUSTER + "/last-backup", "").repeated(HttpCall.Repeat.ALWAYS);
+    return client.send(call) instanceof Answer.Failed(var problem)
+        ? Optional.of(Failures.of(problem).getMessage())
+        : Optional.empty();
+  }
+
   /// Takes a snapshot. If an answer is lost, the cluster frees that snapshot after a while.
   Snapshot takeSnapshot(String prefix) {
     HttpCall call = HttpCall.post(SNAPSHOTS, "").repeated(HttpCall.Repeat.READ);

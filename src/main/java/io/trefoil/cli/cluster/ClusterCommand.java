@@ -2,6 +2,7 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.cli.client.EndpointOptions;
+import io.trefoil.cli.console.JsonTable;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
 import picocli.CommandLine.Command;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Option;
     footer = {
       "  trefoil cluster",
       "  trefoil cluster --endpoint localhost:8081   # as another node sees it",
+      "  trefoil cluster --events                    # what has happened lately",
       "  trefoil cluster --watch                     # then print each new event",
       "  trefoil cluster --json"
     })
@@ -33,15 +35,30 @@ public final class ClusterCommand extends ResultCommand {
               + " object.")
   private boolean watch;
 
+  @Option(
+      names = "--events",
+      description = "List the recent events in place of the state, with who gave which command.")
+  private boolean listsEvents;
+
   @Override
   protected void run() throws InterruptedException {
-    JsonNode view = nodes.json(HttpCall.get("/v1/cluster"), "members");
+    JsonNode view =
+        listsEvents
+            ? nodes.json(HttpCall.get("/v1/cluster/timeline"), "events")
+            : nodes.json(HttpCall.get("/v1/cluster"), "members");
     if (isJson()) {
       if (watch) {
         console.print(view.toString());
       } else {
         console.json(view);
       }
+    } else if (listsEvents) {
+      EventList.lines(view).forEach(console::print);
+      view.path("missing")
+          .forEach(
+              name ->
+                  console.message(
+                      "the latest events of " + JsonTable.text(name) + " are not known"));
     } else {
       ClusterText.lines(view, nodes::addedTo).forEach(console::print);
     }

@@ -27,6 +27,7 @@ final class ClusterText {
           "replaces",
           "stable",
           "replication",
+          "lastBackup",
           "council",
           "steward",
           "partitions",
@@ -48,7 +49,7 @@ final class ClusterText {
         .valueStream()
         .skip(1)
         .forEach(problem -> lines.addAll(finding(problem, "Also:  ", commands)));
-    lines.addAll(members(view.path("members").deepCopy()).fittedLines());
+    lines.addAll(members(withDecommissioned(view)).fittedLines());
     lines.add("");
     List<String> joins = joins(view.path("activities"));
     if (!joins.isEmpty()) {
@@ -86,6 +87,17 @@ final class ClusterText {
         .sorted()
         .flatMap(text -> TextWidth.wrap("", text).stream())
         .toList();
+  }
+
+  private static JsonNode withDecommissioned(JsonNode view) {
+    JsonNode members = view.path("members").deepCopy();
+    for (JsonNode member : members) {
+      if (view.path("decommissioned").valueStream().anyMatch(member.path("name")::equals)
+          && !member.hasNonNull("status")) {
+        ((ObjectNode) member).put("status", "decommissioned");
+      }
+    }
+    return members;
   }
 
   /// A column that would tell the members apart no further is left out.
@@ -148,6 +160,7 @@ final class ClusterText {
             .map(id -> names.getOrDefault(id, id).asText())
             .sorted()
             .collect(Collectors.joining(" ")));
+    view.put("lastBackup", BackupAge.of(view.path("lastBackup")));
     view.set("steward", names.getOrDefault(view.path("steward"), view.path("steward")));
     view.withObjectProperty("partitions").removeIf(count -> count.asInt() == 0);
     // The count never falls again. The summary has it for as long as it matters.

@@ -8,6 +8,7 @@ import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
+import io.trefoil.runtime.settings.ProgramName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "decommission",
     header = "Remove a member: its data moves to the other members.",
     description =
-        "The member works until it holds no more data. Then it can be stopped permanently. The"
+        "The member works until it holds no more data. Then it can be stopped permanently, and stays out if it starts again. The"
             + " command is refused if too few members would be left for all replicas.",
     footer = {
       "  trefoil decommission node-4",
@@ -79,6 +80,12 @@ public final class DecommissionCommand extends ResultCommand {
         left == 0
             ? name + " holds no more data: it can be stopped permanently"
             : name + " is leaving: it still holds " + left + " partitions");
+    if (left == 0) {
+      console.message(
+          ProgramName.in(
+                  "after stopping it, take it out of the seeds: 'trefoil init --remove %s' does that")
+              .formatted(name));
+    }
   }
 
   private void giveUp() {

@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "recommission",
     header = "Cancel a decommission: the member gets its share of the ring back.",
-    description = "Data that was moved away moves back.",
+    description =
+        "Data that was moved away moves back. A node that has left the cluster may join again.",
     footer = {"  trefoil recommission node-4"})
 public final class RecommissionCommand extends ResultCommand {
 
@@ -23,6 +24,11 @@ public final class RecommissionCommand extends ResultCommand {
   @Override
   protected void run() {
     JsonNode member = nodes.json(MemberCall.of(name, "recommission"), "replicas");
-    printResult(member, name + " stays in the cluster");
+    printResult(
+        member,
+        name
+            + (member.has("status")
+                ? " stays in the cluster"
+                : " joins the cluster as soon as it runs"));
   }
 }

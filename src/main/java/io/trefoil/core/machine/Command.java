@@ -30,7 +30,7 @@ public sealed interface Command {
   /// @param name the member's name
   record Decommission(long number, String name) implements OfSteward {}
 
-  /// Cancels a decommission.
+  /// Cancels a decommission, also after the node has left the map.
   record Recommission(long number, String name) implements OfSteward {}
 
   /// Declares that the members with this name that are away will not return with their disks.

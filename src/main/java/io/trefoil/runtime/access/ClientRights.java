@@ -15,7 +15,7 @@ public record ClientRights(String name, List<Grant> grants, List<String> mistake
   /// Matches roles of an identity provider that were probably meant for Trefoil, even if they are
   /// malformed: with capitals, or with the slash that Keycloak puts before a group's name.
   private static final Pattern MEANT_FOR_THE_STORE =
-      Pattern.compile("(?is)[/ ]?(reader|writer|scripter|operator)([:/, ].*)?");
+      Pattern.compile("(?is)[/ ]?(reader|writer|scripter|backup|operator)([:/, ].*)?");
 
   /// All rights. On a node without tokens, clients on the same machine have them.
   public static final ClientRights ALL =

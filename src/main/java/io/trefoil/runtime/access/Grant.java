@@ -11,13 +11,12 @@ import java.util.Arrays;
 /// @param prefix empty for all keys
 public record Grant(Role role, String prefix) {
 
-  /// Rejects a prefix for operators and scripters, whose rights are not about keys. Also rejects a
-  /// prefix such as `t` that by accident covers [OtherVersion#PREFIX], under which values of any
-  /// key can be kept.
+  /// Rejects a prefix for the roles that are not about some keys. Also rejects a prefix such as `t`
+  /// that by accident covers [OtherVersion#PREFIX], under which values of any key can be kept.
   ///
   /// @throws IllegalArgumentException with a message that says so
   public Grant {
-    if ((role == Role.OPERATOR || role == Role.SCRIPTER) && !prefix.isEmpty()) {
+    if ((role.isPrivileged() || role == Role.SCRIPTER) && !prefix.isEmpty()) {
       throw new IllegalArgumentException("the role " + role.label() + " has no prefix");
     }
     if (!prefix.isEmpty()
@@ -44,7 +43,7 @@ public record Grant(Role role, String prefix) {
                     new IllegalArgumentException(
                         "'"
                             + label
-                            + "' is no role; the roles are reader, writer, scripter and operator"));
+                            + "' is no role; the roles are reader, writer, scripter, backup and operator"));
     if (colon == text.length() - 1) {
       throw new IllegalArgumentException(
           "'" + text + "' has no prefix; without the colon it is for all keys");

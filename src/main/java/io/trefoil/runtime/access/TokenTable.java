@@ -66,8 +66,8 @@ public record TokenTable(Map<String, ClientRights> byHash, Optional<ClientRights
     }
     List<Grant> grants = Arrays.stream(fields[1].split(",")).map(Grant::parse).toList();
     boolean hasToken = !fields[2].equals(NO_TOKEN);
-    if (!hasToken && grants.stream().anyMatch(grant -> grant.role() == Role.OPERATOR)) {
-      throw new IllegalArgumentException("an operator needs a token");
+    if (!hasToken && grants.stream().anyMatch(grant -> grant.role().isPrivileged())) {
+      throw new IllegalArgumentException("an operator needs a token, and so does a backup");
     }
     if (byHash.put(fields[2], new ClientRights(hasToken ? fields[0] : "", grants)) != null) {
       throw new IllegalArgumentException("the token of '" + fields[0] + "' is there twice");

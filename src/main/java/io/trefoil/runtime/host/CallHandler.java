@@ -62,6 +62,7 @@ final class CallHandler {
   private final WatchHub watches;
   private final BroadcastHub broadcasts;
   private final ClusterReports reports;
+  private final BackupWatch backups;
 
   /// The calls that wait for a description of the cluster. All get the same one, which is made
   /// after the last call arrived.
@@ -87,7 +88,9 @@ final class CallHandler {
       CommandTracker commands,
       WatchHub watches,
       BroadcastHub broadcasts,
-      ClusterReports reports) {
+      ClusterReports reports,
+      BackupWatch backups) {
+    this.backups = backups;
     this.broadcasts = broadcasts;
     this.reports = reports;
     this.watches = watches;
@@ -160,7 +163,8 @@ final class CallHandler {
   void handle(Message<NodeCall> call) {
     Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
     switch (call.body()) {
-      case NodeCall.GatherReports() -> reports.gather(() -> answer.accept(true));
+      case NodeCall.GatherReports() ->
+          backups.refresh(() -> reports.gather(() -> answer.accept(true)));
       case NodeCall.DescribeCluster() -> {
         viewers.add(answer);
         if (viewers.size() == 1) {
@@ -208,9 +212,10 @@ final class CallHandler {
   }
 
   private boolean isDecommissioned(ClusterMap map) {
-    return map.member(node.id()).filter(m -> m.status() == MemberStatus.LEAVING).isPresent()
-        && !map.council().contains(node.id())
-        && map.replicaSets().stream().noneMatch(set -> set.needs(node.id()));
+    return map.isDecommissioned(node.id())
+        || map.member(node.id()).filter(m -> m.status() == MemberStatus.LEAVING).isPresent()
+            && !map.council().contains(node.id())
+            && map.replicaSets().stream().noneMatch(set -> set.needs(node.id()));
   }
 
   /// Without a map there is no steward to ask.
@@ -228,6 +233,7 @@ final class CallHandler {
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
         .soleSeed(settings.growth() != Growth.FREE)
+        .lastBackup(backups.lastBackup())
         .absences(settings.policy(), this::awayFor)
         .build(
             settings.cluster(), node.id(), node.clock().skewMillis(), node.registers().damaged());

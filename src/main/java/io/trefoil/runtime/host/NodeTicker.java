@@ -43,6 +43,9 @@ final class NodeTicker {
 
   private static final long REPEAT_TICKS = Duration.ofSeconds(30).toMillis() / TICK_MILLIS;
 
+  /// The metric of the last backup is at most this late.
+  private static final long BACKUP_TICKS = Duration.ofSeconds(30).toMillis() / TICK_MILLIS;
+
   /// Reasons that last for less than this are not logged.
   private static final long LOG_DELAY_TICKS = Duration.ofSeconds(1).toMillis() / TICK_MILLIS;
 
@@ -59,6 +62,7 @@ final class NodeTicker {
   private final DiskWatch disk;
   private final DamageWatch damage;
   private final ClusterReports reports;
+  private final BackupWatch backups;
   private volatile boolean isSearching = true;
   private long timer = -1;
   private long ticks;
@@ -80,7 +84,9 @@ final class NodeTicker {
       SeedResolver resolver,
       DiskWatch disk,
       DamageWatch damage,
-      ClusterReports reports) {
+      ClusterReports reports,
+      BackupWatch backups) {
+    this.backups = backups;
     this.vertx = vertx;
     this.node = node;
     this.host = host;
@@ -113,6 +119,9 @@ final class NodeTicker {
     isSearching = !node.mayVote();
     if (ticks % (isSearching ? SEARCH_RESOLVE_TICKS : RESOLVE_TICKS) == 0) {
       resolution.run();
+    }
+    if (ticks % BACKUP_TICKS == 0) {
+      backups.refresh(() -> {});
     }
     ticks++;
     status.heartbeat();

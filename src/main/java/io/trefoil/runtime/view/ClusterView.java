@@ -50,6 +50,8 @@ import java.util.function.Predicate;
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
 /// @param soleSeed whether the answering node has only one seed
+/// @param decommissioned the names of the nodes that have left the map after a decommission
+/// @param lastBackup empty while the answering node could not read it
 /// @param busiest how much of the last minute's load came from one key, and from one client
 /// @param members all members in the map or known to membership, in order of node id
 /// @param activities what is under way
@@ -81,6 +83,8 @@ public record ClusterView(
     List<BlockedPath> blocked,
     boolean cloned,
     boolean soleSeed,
+    List<String> decommissioned,
+    Optional<LastBackup> lastBackup,
     Busiest busiest,
     List<Member> members,
     List<Activity> activities) {
@@ -90,6 +94,11 @@ public record ClusterView(
   public ClusterSummary summary() {
     return ClusterSummary.of(this);
   }
+
+  /// When the last backup of all keys finished. Both parts are empty if none is recorded.
+  ///
+  /// @param finished in ISO 8601
+  public record LastBackup(Optional<String> finished, Optional<Long> secondsAgo) {}
 
   /// The shares, from 0 to 1, of the time of all requests that the busiest key and the busiest
   /// client have taken. [TrafficView] has their names.

@@ -55,6 +55,7 @@ public final class ClusterViewBuilder {
   private Function<NodeId, Optional<Integer>> tokens = _ -> Optional.empty();
   private boolean isClone;
   private boolean hasSoleSeed;
+  private Optional<ClusterView.LastBackup> lastBackup = Optional.empty();
   private boolean isConfirmed = true;
   private Optional<Duration> sinceForced = Optional.empty();
   private List<Activity> moves = List.of();
@@ -167,6 +168,12 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds the last backup, if the answering node knows it.
+  public ClusterViewBuilder lastBackup(Optional<ClusterView.LastBackup> known) {
+    lastBackup = known;
+    return this;
+  }
+
   /// The view.
   ///
   /// @param cluster the cluster's name
@@ -212,6 +219,11 @@ public final class ClusterViewBuilder {
         blockedPaths(),
         isClone,
         hasSoleSeed,
+        map.stream()
+            .flatMap(known -> known.decommissioned().stream())
+            .map(MapMember::name)
+            .toList(),
+        lastBackup,
         busiest,
         members(self, skewMillis),
         Stream.concat(forecast.stream().flatMap(known -> known.waits(this::isDead)), moves.stream())

@@ -180,6 +180,10 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
   }
 
   private static String missingStep(Node node) {
+    if (node.map().orElseThrow().isDecommissioned(node.id())) {
+      return "The node was decommissioned, and stays out of the cluster. Stop it, or bring it back with 'trefoil recommission %s'."
+          .formatted(node.membership().self().metadata().name());
+    }
     if (node.map().flatMap(map -> map.member(node.id())).isEmpty()) {
       boolean isSecond = node.map().orElseThrow().wouldGetSecond(node.id());
       return "The node waits to be added to the cluster map. "

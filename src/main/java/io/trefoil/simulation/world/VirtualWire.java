@@ -85,6 +85,8 @@ public final class VirtualWire {
     fields.put("Force.number", new NewerField(14, true));
     fields.put("Force.given_up", new NewerField(14, true));
     fields.put("Force.nonce", new NewerField(14, true));
+    fields.put("ClusterMap.decommissioned", new NewerField(14, false));
+    fields.put("Advanced.decommissioned", new NewerField(14, false));
     fields.put("MapMember.machine", new NewerField(14, false));
     fields.put("Report.machine", new NewerField(14, true));
     fields.put("NodeReport.tokens", new NewerField(14, true));

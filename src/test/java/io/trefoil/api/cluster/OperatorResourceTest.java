@@ -69,6 +69,13 @@ class OperatorResourceTest extends ApiTest {
     request().post("/v1/cluster/members/node-b:" + verb).then().statusCode(status);
   }
 
+  @ParameterizedTest
+  @CsvSource({"recommission,200", "decommission,404"})
+  void aNodeThatHasLeftCanOnlyBeRecommissioned(String verb, int status) {
+    node.show(ExampleViews.CLUSTER);
+    request().post("/v1/cluster/members/node-e:" + verb).then().statusCode(status);
+  }
+
   private static ClusterView evicted(ClusterView view) {
     return new ClusterView(
         view.name(),
@@ -97,6 +104,8 @@ class OperatorResourceTest extends ApiTest {
         view.blocked(),
         view.cloned(),
         false,
+        view.decommissioned(),
+        view.lastBackup(),
         view.busiest(),
         view.members().stream().map(OperatorResourceTest::evicted).toList(),
         List.of());

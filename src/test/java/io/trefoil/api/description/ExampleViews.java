@@ -74,6 +74,10 @@ public final class ExampleViews {
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           false,
           false,
+          List.of("node-e"),
+          Optional.of(
+              new ClusterView.LastBackup(
+                  Optional.of("2026-11-23T02:00:00.250Z"), Optional.of(600L))),
           new ClusterView.Busiest(0.25, 0.5),
           List.of(
               new Member(
@@ -210,6 +214,8 @@ public final class ExampleViews {
           List.of(),
           false,
           false,
+          List.of(),
+          Optional.empty(),
           ClusterView.Busiest.NONE,
           List.of(),
           List.of());

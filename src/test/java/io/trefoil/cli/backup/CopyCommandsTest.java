@@ -123,6 +123,16 @@ class CopyCommandsTest {
     assertTrue(captured.err().contains("skipped (expired): over\n"), captured.err());
   }
 
+  /// Such as a node of an earlier release.
+  @Test
+  void aBackupSucceedsAlthoughTheClusterDoesNotRecordIt() {
+    store
+        .failingOperations()
+        .put("POST /v1/cluster/last-backup", Reply.problem(404, "no-such-path", "refused", "No."));
+    assertEquals(0, backup(store), captured.err());
+    assertTrue(captured.err().contains("the cluster has not recorded it"), captured.err());
+  }
+
   @Test
   void aKeyThatCannotBeReadFailsTheVerification() throws IOException {
     ForeignBackup.write(folder, "small", "key");

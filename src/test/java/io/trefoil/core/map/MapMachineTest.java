@@ -436,7 +436,8 @@ final class MapMachineTest {
             changed,
             0,
             ClusterVersion.OLDEST,
-            RestoreState.NONE);
+            RestoreState.NONE,
+            List.of());
     assertEquals(Optional.empty(), delta.applied(MAP));
     assertEquals(Optional.empty(), MapDelta.between(1, second).orElseThrow().applied(second));
   }

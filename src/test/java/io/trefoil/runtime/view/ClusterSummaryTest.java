@@ -402,6 +402,8 @@ class ClusterSummaryTest {
             List.of(blocked),
             isCloned,
             hasSoleSeed,
+            List.of(),
+            Optional.empty(),
             busiest,
             members,
             activities));

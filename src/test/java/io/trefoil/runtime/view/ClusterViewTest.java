@@ -76,6 +76,8 @@ class ClusterViewTest {
             List.of(),
             false,
             false,
+            List.of(),
+            Optional.empty(),
             ClusterView.Busiest.NONE,
             List.of(
                 new Member(

@@ -51,14 +51,19 @@ public final class MapPlanner {
     var council = councilPlanner.fill(input, all);
     var sets = replicaPlanner.next(input, all);
     var members = memberPlanner.needed(all, council, sets, input.snapshot());
+    var decommissioned = memberPlanner.decommissioned(input, all, members);
     boolean same =
         members.equals(map.members())
+            && decommissioned.equals(map.decommissioned())
             && input.replication() == map.replication()
             && council.equals(map.council())
             && sets.equals(map.replicaSets());
     return same
         ? Optional.empty()
-        : Optional.of(map.next(members, council, sets).withReplication(input.replication()));
+        : Optional.of(
+            map.next(members, council, sets)
+                .withReplication(input.replication())
+                .withDecommissioned(decommissioned));
   }
 
   /// While the result stays the same, time makes no change due. No partition is looked at.

@@ -1,6 +1,7 @@
 package io.trefoil.core.map.planner;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Report;
 import io.trefoil.core.map.protocol.MapPolicy;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The rules for the members of the next map, and for their status. Pure.
 final class MemberPlanner {
@@ -34,7 +36,9 @@ final class MemberPlanner {
     var members = new Members();
     input.map().members().forEach(members::put);
     for (MapMember alive : snapshot.alive()) {
-      if (mayJoin(alive, input) && !mayBeClone(alive, input)) {
+      if (mayJoin(alive, input)
+          && !mayBeClone(alive, input)
+          && !input.map().isDecommissioned(alive.id())) {
         admit(alive, members, input);
       }
     }
@@ -78,7 +82,28 @@ final class MemberPlanner {
     return members.stream().filter(m -> used.contains(m.id()) || !isDone(m, snapshot)).toList();
   }
 
-  /// A leaving member that still runs stays listed. Otherwise it would join again.
+  /// The nodes that the next map keeps out. One is forgotten when it is recommissioned, or when a
+  /// new node has its name.
+  ///
+  /// @param all as from [#members]
+  /// @param needed as from [#needed]
+  List<MapMember> decommissioned(PlannerInput input, List<MapMember> all, List<MapMember> needed) {
+    if (input.map().version() < ClusterMap.DECOMMISSIONED_VERSION) {
+      return List.of();
+    }
+    Stream<MapMember> leaving = all.stream().filter(m -> m.status() == MemberStatus.LEAVING);
+    List<MapMember> out =
+        Stream.concat(input.map().decommissioned().stream(), leaving)
+            .filter(node -> input.commands().get(node.name()) != MemberStatus.ACTIVE)
+            .filter(
+                node ->
+                    needed.stream()
+                        .noneMatch(m -> m.name().equals(node.name()) && !m.status().isGone()))
+            .toList();
+    return out.subList(Math.max(0, out.size() - ClusterMap.MAX_DECOMMISSIONED), out.size());
+  }
+
+  /// A leaving member that still runs stays listed.
   private boolean isDone(MapMember member, LivenessSnapshot snapshot) {
     return switch (member.status()) {
       case ACTIVE -> false;

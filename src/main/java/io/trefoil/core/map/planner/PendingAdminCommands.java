@@ -47,7 +47,7 @@ public final class PendingAdminCommands {
 
   /// @param subject what the command is about, as a refusal names it
   /// @param wanted what shall become of that
-  /// @param members as from [#givenUp]
+  /// @param members as from [#meant]
   /// @param isReplaced whether another command about the subject has come since
   private record Heard(
       String subject, String wanted, List<NodeId> members, long nanos, boolean isReplaced) {
@@ -107,7 +107,7 @@ public final class PendingAdminCommands {
     if (!heard.containsKey(given) && heard.size() >= MAX_PENDING) {
       return Optional.empty();
     }
-    List<NodeId> members = givenUp(given, command.name(), map, snapshot);
+    List<NodeId> members = meant(given, command, map, snapshot);
     boolean isFulfilled = isFulfilled(command, members, map);
     var refusal =
         replacement(given)
@@ -203,24 +203,42 @@ public final class PendingAdminCommands {
         : Optional.of(away + " members are away; start them, or wait until they are evicted");
   }
 
-  /// The members that a command gives up: those with its name that were away when it first came. A
-  /// running node with the name has replaced such a member, or the other way round.
-  private List<NodeId> givenUp(
-      Given given, String name, ClusterMap map, LivenessSnapshot snapshot) {
-    return heard.containsKey(given)
-        ? heard.get(given).members
-        : named(name, map).stream().map(MapMember::id).filter(id -> !snapshot.isAlive(id)).toList();
+  /// The nodes with a command's name that it is about, when it first came. It gives up those that
+  /// were away: a running node with the name has replaced such a member, or the other way round.
+  private List<NodeId> meant(
+      Given given, ChangeStatus command, ClusterMap map, LivenessSnapshot snapshot) {
+    if (heard.containsKey(given)) {
+      return heard.get(given).members;
+    }
+    return command.status() == MemberStatus.LOST
+        ? named(command.name(), map).stream()
+            .map(MapMember::id)
+            .filter(id -> !snapshot.isAlive(id))
+            .toList()
+        : leavingOrOut(command.name(), map);
   }
 
-  /// A member that was given up may have left the map at once, because it held nothing.
-  private static boolean isFulfilled(ChangeStatus command, List<NodeId> givenUp, ClusterMap map) {
-    return command.status() == MemberStatus.LOST
-        ? map.hasGivenUp(givenUp)
-        : named(command.name(), map).stream().anyMatch(m -> m.status() == command.status());
+  /// A member that was given up may have left the map at once, because it held nothing. A node that
+  /// is recommissioned after it has left becomes a member only when it runs.
+  private static boolean isFulfilled(ChangeStatus command, List<NodeId> meant, ClusterMap map) {
+    if (command.status() == MemberStatus.LOST) {
+      return map.hasGivenUp(meant);
+    }
+    return named(command.name(), map).stream().anyMatch(m -> m.status() == command.status())
+        || command.status() == MemberStatus.ACTIVE
+            && !meant.isEmpty()
+            && leavingOrOut(command.name(), map).isEmpty();
   }
 
   private static List<MapMember> named(String name, ClusterMap map) {
     return map.members().stream().filter(member -> member.name().equals(name)).toList();
+  }
+
+  private static List<NodeId> leavingOrOut(String name, ClusterMap map) {
+    return Stream.concat(map.members().stream(), map.decommissioned().stream())
+        .filter(node -> node.name().equals(name) && node.status() == MemberStatus.LEAVING)
+        .map(MapMember::id)
+        .toList();
   }
 
   /// A map came into force. Commands that it fulfils are removed. So are commands that it no longer
@@ -243,6 +261,9 @@ public final class PendingAdminCommands {
     var members = named(command.name(), map);
     if (command.status() == MemberStatus.LOST) {
       return refusalToGiveUp(command.name(), members, snapshot);
+    }
+    if (command.status() == MemberStatus.ACTIVE && !leavingOrOut(command.name(), map).isEmpty()) {
+      return Optional.empty();
     }
     return members.stream().allMatch(m -> m.status().isGone())
         ? unknown(command.name())

@@ -27,6 +27,8 @@ import java.util.Optional;
 /// @param forced the epoch of the last map that an operator forced without a council; 0 for never
 /// @param version the [ClusterVersion]: what nodes may send to each other, and write to their disks
 /// @param restoreState whether the cluster waits for its restore
+/// @param decommissioned the nodes that have left the map after a decommission, the oldest first.
+///   They do not join again until they are recommissioned
 public record ClusterMap(
     long clusterId,
     long epoch,
@@ -38,7 +40,14 @@ public record ClusterMap(
     List<ReplicaSet> replicaSets,
     long forced,
     int version,
-    RestoreState restoreState) {
+    RestoreState restoreState,
+    List<MapMember> decommissioned) {
+
+  /// The cluster version from which the map has the decommissioned nodes.
+  public static final int DECOMMISSIONED_VERSION = 14;
+
+  /// How many decommissioned nodes a map remembers.
+  public static final int MAX_DECOMMISSIONED = 100;
 
   /// Number of replicas of each key by default.
   public static final int DEFAULT_REPLICATION = 3;
@@ -53,6 +62,7 @@ public record ClusterMap(
   public ClusterMap {
     members = members.stream().sorted(Comparator.comparing(MapMember::id)).toList();
     council = List.copyOf(council);
+    decommissioned = List.copyOf(decommissioned);
     // Thousands of partitions have few different sets. Shared, those stay in the processor's cache.
     Map<ReplicaSet, ReplicaSet> shared = new LinkedHashMap<>();
     replicaSets = replicaSets.stream().map(set -> shared.computeIfAbsent(set, _ -> set)).toList();
@@ -79,7 +89,8 @@ public record ClusterMap(
         replicaSets,
         0,
         ClusterVersion.OLDEST,
-        RestoreState.NONE);
+        RestoreState.NONE,
+        List.of());
   }
 
   /// Why an operator cannot choose this number of replicas; empty if that is possible.
@@ -130,6 +141,11 @@ public record ClusterMap(
     return member(id).isPresent();
   }
 
+  /// Whether a node has left the map after a decommission, and stays out.
+  public boolean isDecommissioned(NodeId id) {
+    return decommissioned.stream().anyMatch(node -> node.id().equals(id));
+  }
+
   /// Whether there are such nodes, and each is given up or no longer a member.
   public boolean hasGivenUp(List<NodeId> nodes) {
     return !nodes.isEmpty()
@@ -164,25 +180,32 @@ public record ClusterMap(
         sets,
         forced,
         version,
-        restoreState);
+        restoreState,
+        decommissioned);
   }
 
   /// The same map with another number of replicas. The replica sets move there in later maps.
   public ClusterMap withReplication(int replicas) {
-    return with(replicas, version, restoreState);
+    return with(replicas, version, restoreState, decommissioned);
   }
 
   /// The same map with another [ClusterVersion].
   public ClusterMap withVersion(int other) {
-    return with(replication, other, restoreState);
+    return with(replication, other, restoreState, decommissioned);
   }
 
   /// The same map with another restore state.
   public ClusterMap withRestoreState(RestoreState other) {
-    return with(replication, version, other);
+    return with(replication, version, other, decommissioned);
   }
 
-  private ClusterMap with(int replicas, int otherVersion, RestoreState otherState) {
+  /// The same map with other decommissioned nodes.
+  public ClusterMap withDecommissioned(List<MapMember> nodes) {
+    return with(replication, version, restoreState, nodes);
+  }
+
+  private ClusterMap with(
+      int replicas, int otherVersion, RestoreState otherState, List<MapMember> out) {
     return new ClusterMap(
         clusterId,
         epoch,
@@ -194,7 +217,8 @@ public record ClusterMap(
         replicaSets,
         forced,
         otherVersion,
-        otherState);
+        otherState,
+        out);
   }
 
   /// This map after the changes of a delta.
@@ -212,7 +236,8 @@ public record ClusterMap(
         sets,
         delta.forced(),
         delta.version(),
-        delta.restoreState());
+        delta.restoreState(),
+        delta.decommissioned());
   }
 
   /// The same map with another council, at a higher epoch, forced by an operator. The replica sets
@@ -238,7 +263,8 @@ public record ClusterMap(
         sets,
         later,
         version,
-        restoreState);
+        restoreState,
+        decommissioned);
   }
 
   /// A short form for logs, without the replica sets.

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 /// @param forced as in [ClusterMap]
 /// @param version as in [ClusterMap]
 /// @param restoreState as in [ClusterMap]
+/// @param decommissioned as in [ClusterMap]
 public record MapDelta(
     long clusterId,
     long base,
@@ -32,7 +33,8 @@ public record MapDelta(
     SortedMap<Integer, ReplicaSet> changed,
     long forced,
     int version,
-    RestoreState restoreState) {
+    RestoreState restoreState,
+    List<MapMember> decommissioned) {
 
   /// The changes to a map since an earlier epoch. Empty if that epoch is not earlier, or if a
   /// council was forced after it: then another council may have decided maps in between, and a node
@@ -59,7 +61,8 @@ public record MapDelta(
             changed,
             map.forced(),
             map.version(),
-            map.restoreState()));
+            map.restoreState(),
+            map.decommissioned()));
   }
 
   /// The later map. Empty if the earlier one is not the map that the delta was made from, or if the

@@ -40,6 +40,7 @@ public final class ClusterMapCodec {
             .setVersion(encodeVersion(map.version()));
     encode(map.restoreState()).ifPresent(wire::setRestoreState);
     map.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
+    map.decommissioned().forEach(node -> wire.addDecommissioned(MapCodec.encode(node)));
     var places = placesOf(map.members());
     wire.addAllCouncil(places(map.council(), places));
     new ReplicaSetsWriter(map.replicaSets(), places).writeTo(wire);
@@ -88,7 +89,17 @@ public final class ClusterMapCodec {
         new ReplicaSetsReader(wire, ids).read(),
         ModelCodec.epoch(wire.getForced()),
         supportedVersion(wire.getVersion()),
-        decode(wire.getRestoreState()));
+        decode(wire.getRestoreState()),
+        decommissioned(wire.getDecommissionedList()));
+  }
+
+  static List<MapMember> decommissioned(List<MapProto.MapMember> wire) throws UndecodableException {
+    unless(wire.size() <= ClusterMap.MAX_DECOMMISSIONED, "members");
+    List<MapMember> nodes = new ArrayList<>();
+    for (MapProto.MapMember each : wire) {
+      nodes.add(MapCodec.decode(each));
+    }
+    return nodes;
   }
 
   /// Encodes a restore state. The usual one is left out, because version 12 has no such field.

@@ -32,6 +32,7 @@ final class MapDeltaCodec {
             .setVersion(ClusterMapCodec.encodeVersion(delta.version()));
     ClusterMapCodec.encode(delta.restoreState()).ifPresent(wire::setRestoreState);
     delta.members().forEach(member -> wire.addMembers(MapCodec.encode(member)));
+    delta.decommissioned().forEach(node -> wire.addDecommissioned(MapCodec.encode(node)));
     var places = ClusterMapCodec.placesOf(delta.members());
     wire.addAllCouncil(ClusterMapCodec.places(delta.council(), places));
     delta
@@ -59,7 +60,8 @@ final class MapDeltaCodec {
         changed(wire, ids),
         ModelCodec.epoch(wire.getForced()),
         ClusterMapCodec.supportedVersion(wire.getVersion()),
-        ClusterMapCodec.decode(wire.getRestoreState()));
+        ClusterMapCodec.decode(wire.getRestoreState()),
+        ClusterMapCodec.decommissioned(wire.getDecommissionedList()));
   }
 
   private static SortedMap<Integer, ReplicaSet> changed(Advanced wire, List<NodeId> ids)
