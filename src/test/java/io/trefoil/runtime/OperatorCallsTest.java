@@ -90,9 +90,14 @@ class OperatorCallsTest {
 
       // The others believe that it has left only if it still answers when they ask.
       assertTrue(cluster.announceDeparture("d"));
-      await().until(() -> member(cluster, "a", "d").state().equals(Optional.of(MemberState.LEFT)));
+      await()
+          .alias("a node that has left is not listed, although it still runs")
+          .atMost(SOON)
+          .until(
+              () -> cluster.get(cluster.facade("a").cluster()),
+              view -> view.members().stream().noneMatch(member -> member.name().equals("d")));
       cluster.stop("d");
-      await().atMost(SOON).until(() -> member(cluster, "a", "d").status().isEmpty());
+      assertEquals(List.of("d"), cluster.get(cluster.facade("a").cluster()).decommissioned());
       assertEquals(List.of(), cluster.broken);
     }
   }
