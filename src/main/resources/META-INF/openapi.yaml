@@ -1157,7 +1157,7 @@ paths:
     post:
       operationId: recommission
       tags: [Cluster]
-      summary: Cancel a decommission
+      summary: Cancel a decommission, or bring back a node that has left
       description: The member gets its share of the ring back.
       responses:
         '202': {$ref: '#/components/responses/CommandAccepted'}

@@ -106,6 +106,7 @@ class DescribedStatusesTest extends ApiTest {
         operation
             .path()
             .replace("{key}", status == 404 || status == 201 ? "absent" : "k")
+            .replace("{name}:recommission", (status == 200 ? "node-e" : "{name}") + ":recommission")
             .replace("{name}", status == 404 ? "unknown" : "node-b")
             .replace("{id}", "0".repeat(32));
     String query =
