@@ -6,8 +6,8 @@ import java.util.Set;
 /// The rules of the protocols that tests can switch off, to prove that each is needed.
 ///
 /// Code that enforces a rule checks whether it is in the node's set of rules, so a search for the
-/// constant finds that code. For each rule, a test fails without it. The pages in
-/// docs/internals/protocols name that test, and say what goes wrong.
+/// constant finds that code. For each rule, a `@RuleTest` fails without it, and the same search
+/// finds that test. The comments below say what goes wrong.
 ///
 /// Production runs with [#ALL]. An operator can switch off only [#REFUSE_OLD_DISKS], after
 /// restoring the disks of all nodes.
@@ -86,17 +86,20 @@ public enum Rule {
   /// a reader could see a write whose client is then told that nothing was done.
   READ_WHAT_IS_CHOSEN,
 
-  /// A replica answers only after its state is on disk.
+  /// A replica answers only after its state is on disk. Otherwise a power cut could take back an
+  /// acknowledged write.
   PERSIST_BEFORE_ANSWER,
-  /// A replica keeps its promises after a restart.
+  /// A replica keeps its promises after a restart. Otherwise two clients could replace the same
+  /// version.
   REMEMBER_PROMISES,
-  /// A replica that cannot read a register does not vote for its partition.
+  /// A replica that cannot read a register does not vote for its partition. Otherwise a read could
+  /// find an old value.
   ABSTAIN_WHEN_DAMAGED,
   /// A node that joins a partition's replica set first erases any older replica of that partition.
   /// The old replica could bring deleted keys back.
   ERASE_ON_ENTRY,
   /// A move ends only when a majority of the target has copied what a majority of the old voters
-  /// had.
+  /// had. Otherwise a replica that lacks a chosen record could count as complete.
   CATCH_UP_FIRST,
   /// The checksums that a clean stop has saved are used only by the very next run. After a crash in
   /// between, they would no longer describe the disk.
@@ -143,7 +146,8 @@ public enum Rule {
   /// two values that expire together.
   EXPIRE_AT_ONE_INSTANT,
 
-  /// A transaction without locks reads its keys until it finds the same twice in a row.
+  /// A transaction without locks reads its keys until it finds the same twice in a row. Otherwise
+  /// it could see half of another transaction.
   READ_TWICE,
 
   /// Two reads that find no register agree only if the voters have removed none in between.
@@ -154,17 +158,20 @@ public enum Rule {
   /// may be creating the key.
   KEEP_LOCKED_TOMBSTONES,
 
-  /// A council member sends its vote on a map only when the vote is on disk.
+  /// A council member sends its vote on a map only when the vote is on disk. Otherwise a crash
+  /// could take the vote back, and one epoch could get two maps.
   PERSIST_COUNCIL_VOTES,
-  /// A council member accepts no map under a ballot below its promise.
+  /// A council member accepts no map under a ballot below its promise. Otherwise a proposal that
+  /// was overtaken could be decided too.
   KEEP_COUNCIL_PROMISES,
   /// If council members have already accepted a map, a proposer proposes the one with the highest
   /// ballot instead of its own. That map may already be decided.
   PROPOSE_WHAT_WAS_ACCEPTED,
   /// A proposer first writes its own promise of the ballot to disk, so that it never uses the
-  /// ballot again.
+  /// ballot again. Otherwise it could put a second map under that ballot after a restart.
   PROMISE_TO_ONESELF,
-  /// A move ends only when a majority of the target has reported complete replicas.
+  /// A move ends only when a majority of the target has reported complete replicas. Otherwise an
+  /// acknowledged write could be lost.
   ARRIVE_COMPLETE,
   /// A partition is forced to go on with a survivor only after all leases of the other voters have
   /// ended. Otherwise these could still serve it on the other side of a network split.
@@ -176,7 +183,8 @@ public enum Rule {
   /// other, the voter's losing value is kept under another key.
   KEEP_OTHER_VERSIONS,
 
-  /// A node whose disk is an earlier copy does not vote, and gets a new identity.
+  /// A node whose disk is an earlier copy does not vote, and gets a new identity. Otherwise it
+  /// would draw ballots twice, and bring deleted keys back.
   REFUSE_OLD_DISKS,
 
   /// A node drops packets from earlier runs of a peer. A recorded report could otherwise make a
@@ -206,12 +214,14 @@ public enum Rule {
   /// forger has not received that nonce.
   CHECK_NONCES,
   /// A council member believes only reports and admin commands that contain its nonce, which proves
-  /// that the sender receives its answers.
+  /// that the sender receives its answers. Otherwise a forger could take a member out, or keep new
+  /// nodes out.
   CHECK_SENDERS,
   /// A node is added to the map only after it has reported to the council, which shows that it uses
   /// this cluster's map. Otherwise it could join two clusters of the same name.
   ADMIT_AFTER_REPORT,
-  /// A page of a listing is complete when a quorum of every partition has answered.
+  /// A page of a listing is complete when a quorum of every partition has answered. Otherwise it
+  /// could lack a key that one voter has missed.
   LIST_BY_QUORUM,
   /// A voter includes a deleted key in its answer to a listing until it knows that the deletion was
   /// chosen. Otherwise a key could be missing although its deletion never takes effect.
@@ -236,6 +246,7 @@ public enum Rule {
   PAUSE_VOTES,
 
   /// A part of a snapshot counts only if its holder was still paused when the owner let it go on.
+  /// Otherwise the snapshot of a frozen owner could have a write, and lack an earlier one.
   CONFIRM_PAUSE,
 
   /// A part of a snapshot counts only if its holder had the owner's map and a lease, at the
@@ -243,7 +254,8 @@ public enum Rule {
   /// the snapshot lacks.
   PAUSE_UNDER_ONE_MAP,
 
-  /// A snapshot has parts from a quorum of every partition.
+  /// A snapshot has parts from a quorum of every partition. Otherwise it could lack acknowledged
+  /// writes.
   SNAPSHOT_BY_QUORUM,
 
   /// A locked key in a snapshot has the write that its primary has decided. Otherwise the snapshot
@@ -260,9 +272,11 @@ public enum Rule {
   /// If only a minority of voters reports a key's last change, the key is written again. Otherwise
   /// watchers would never learn of a chosen change if one of its voters died before reporting it.
   FINISH_CHANGES,
-  /// A watcher comes to rely on a new log only when all older records are on all voters.
+  /// A watcher comes to rely on a new log only when all older records are on all voters. Otherwise
+  /// it could miss an old record that the new log lacks.
   RENEW_WHEN_SETTLED,
-  /// Watchers resync when too few logs of some partition were followed without a gap.
+  /// Watchers resync when too few logs of some partition were followed without a gap. Otherwise
+  /// they could miss changes without knowing it.
   RESYNC_AFTER_GAPS;
 
   /// All rules.
