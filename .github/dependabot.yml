@@ -10,7 +10,7 @@ updates:
     commit-message: {prefix: build}
     # A group is one pull request for all projects. A major update outside the groups gets its own.
     groups:
-      # Read docs/internals/upgrades.md before you merge one of these three.
+      # Read "Risks of library upgrades" in docs/internals/architecture.md before you merge one of these three.
       quarkus:
         patterns: ["io.quarkus*"]
       netty:

@@ -1,5 +1,5 @@
 /*
- * A model of the order of a watcher's events (docs/internals/protocols/watch.md, "Order").
+ * A model of the order of a watcher's events (docs/internals/watch.md, "Order").
  * .ci/models checks it with Spin, which tries every order of the steps.
  *
  * One key has three voters and three writes, with the ballots 1 to 3. Each voter accepts any of them, in rising order,

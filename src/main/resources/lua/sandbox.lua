@@ -1,4 +1,4 @@
--- Defines what a script can see (decision 0072). This file runs with Lua's real globals; a script
+-- Defines what a script can see. This file runs with Lua's real globals; a script
 -- gets only the table `offered`. A script may modify these tables, because all of Lua's memory is
 -- reset before the next script.
 --

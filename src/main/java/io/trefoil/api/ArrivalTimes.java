@@ -10,7 +10,7 @@ import io.vertx.core.net.impl.ConnectionBase;
 
 /// Notes when the requests of an HTTP/1 connection are read. Vert.x passes a pipelined request on
 /// only after the earlier ones are answered, when it would no longer seem to have waited for a
-/// frozen process (decision 0027).
+/// frozen process.
 final class ArrivalTimes extends ChannelInboundHandlerAdapter {
 
   /// The result of decoding is the only part of a request that can carry more than what was sent.

@@ -22,7 +22,7 @@ import io.trefoil.lua.StepMeter;
 ///    [#MAX_WORK]: at the proposer in the first-come `SlowLane`, which leaves two thirds of the
 ///    loop's time to other work, or, if it is a plain read, on the worker of `Computations`.
 ///
-/// Not thread-safe. Source: decision 0071.
+/// Not thread-safe. docs/internals/redis.md has the alternatives.
 public final class WorkBudget {
 
   /// The largest budget: about 100 ms.

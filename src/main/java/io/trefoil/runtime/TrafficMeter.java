@@ -18,7 +18,7 @@ import org.apache.datasketches.frequencies.ErrorType;
 import org.apache.datasketches.frequencies.FrequentItemsSketch;
 
 /// Finds the busiest keys and clients of this node in the last minute, and keeps its latest slow
-/// and refused requests (decision 0101). Thread-safe.
+/// and refused requests (docs/internals/architecture.md). Thread-safe.
 ///
 /// The minute consists of six slots, and the oldest is dropped when a new one begins. Each slot has
 /// a frequent-items sketch of the keys and of the clients for each measure, so the memory is fixed.

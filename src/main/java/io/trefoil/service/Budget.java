@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// A limited resource that all clients of a node share, such as bytes of memory or open watches
-/// (decision 0058). Thread-safe.
+/// (docs/internals/overload.md). Thread-safe.
 ///
 /// A request or connection takes its part as a [Hold], and closes the hold when it is done. There
 /// are two limits: one for all holds together, and a lower one for the holds of one client, its

@@ -5,7 +5,7 @@ import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.memory.MemoryUse;
 import java.time.Duration;
 
-/// The parts of the [MemoryPool] that the ports use, shared by all protocols (decision 0058).
+/// The parts of the [MemoryPool] that the ports use, shared by all protocols.
 ///
 /// @param requests bodies of requests and Redis commands, until they are answered
 /// @param answers answers, from when their values are read until their client has received them

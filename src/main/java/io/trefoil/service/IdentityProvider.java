@@ -27,7 +27,7 @@ import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.jboss.logging.Logger;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 
-/// Adds the checks of an identity provider's tokens that Quarkus leaves out (decision 0079).
+/// Adds the checks of an identity provider's tokens that Quarkus leaves out.
 /// - Quarkus fetches the provider's signing keys only when a token names an unknown key, so it
 ///   would accept a withdrawn key for ever. This class fetches the keys periodically.
 /// - Quarkus does not check the audience of a token that the provider confirms by introspection.

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Makes batches and large values wait *before* they are read, while the node has a backlog of such
-/// requests (docs/internals/protocols/overload.md). Thread-safe.
+/// requests (docs/internals/overload.md). Thread-safe.
 ///
 /// The node's own admission refuses single operations, and only after their request has been read
 /// and parsed. With hundreds of bulky requests, that alone would use up a slow node, and no batch

@@ -7,7 +7,8 @@ package io.trefoil.storage;
 /// | free | the node |
 /// | --- | --- |
 /// | less than the reserve | takes no new values; this is [#isFull] |
-/// | less than a half of it | stores no value at all, only deletions: [#isExhausted] |
+/// | less than a half of it | stores only values that a quorum needs: [#isExhausted] |
+/// | less than a third of it | stores no value at all, only deletions: [#isCritical] |
 /// | less than a quarter of it | gives up its file `spare`, if it has one: [#isUnusable] |
 /// | less than a sixteenth of it | stops, between two commits; without that file at a quarter |
 ///

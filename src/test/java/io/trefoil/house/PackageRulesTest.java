@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which package may import which, the table of docs/internals/ARCHITECTURE.md row by row; and what
-/// the protocol and the simulator must do without ([Bans]).
+/// Which package may import which (docs/internals/architecture.md, "Packages"); and what the
+/// protocol and the simulator must do without ([Bans]).
 @Tag("slow")
 class PackageRulesTest {
 

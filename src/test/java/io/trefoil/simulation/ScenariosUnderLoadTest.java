@@ -126,7 +126,7 @@ class ScenariosUnderLoadTest {
   }
 
   /// If survivors go on as soon as the others are evicted, what only these acknowledged is lost. It
-  /// is on record: the exception that README.md names.
+  /// is on record: the exception that docs/start/guarantees.md names.
   @ParameterizedTest
   @MethodSource("seeds")
   void afterASplitOnlyKeysOfForcedPartitionsMayHaveLostAWrite(long seed) {

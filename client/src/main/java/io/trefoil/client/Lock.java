@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A lock shared by all clients of a cluster (docs/guides/locks.md, decision 0067). It is the key
- * {@code locks/NAME}, which expires unless its holder renews it. This object only describes the
- * lock, and is immutable. The lock belongs to no thread, and is not reentrant.
+ * A lock shared by all clients of a cluster (docs/guides/locks.md). It is the key {@code
+ * locks/NAME}, which expires unless its holder renews it. This object only describes the lock, and
+ * is immutable. The lock belongs to no thread, and is not reentrant.
  *
  * <pre>{@code
  * try (HeldLock held = store.lock("nightly").acquire()) {

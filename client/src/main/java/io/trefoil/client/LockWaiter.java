@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One wait for a lock (decision 0067). The waiter keeps a {@link LockPlace} in the lock's queue,
- * and watches the place ahead of its own. Only the first waiter watches the lock. So a release
- * wakes one waiter, however many there are, as in ZooKeeper's lock recipe.
+ * One wait for a lock. The waiter keeps a {@link LockPlace} in the lock's queue, and watches the
+ * place ahead of its own. Only the first waiter watches the lock. So a release wakes one waiter,
+ * however many there are, as in ZooKeeper's lock recipe.
  *
  * <p>The queue only decides who tries next. Even if two waiters both believe that they are first,
  * the conditional write of {@link LockClaim} lets only one of them in.

@@ -64,7 +64,7 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * Sets the bearer token for all requests (docs/guides/security.md), in place of a {@link
+   * Sets the bearer token for all requests (docs/operations/security.md), in place of a {@link
    * #tokenFile}. White space around it is ignored.
    */
   public TrefoilBuilder token(String text) {

@@ -43,7 +43,7 @@ import java.util.function.Supplier;
 /// whole request before it starts the operation. The key is read from the raw request target.
 ///
 /// It is not a resource of the framework: values are bytes, so nothing has to be negotiated or
-/// converted, and nearly all requests come here (decision 0039).
+/// converted, and nearly all requests come here.
 @Singleton
 public class KeyValueRoute {
 

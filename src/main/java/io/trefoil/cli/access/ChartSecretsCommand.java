@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil chart-secrets`: the job that the Helm chart runs before each installation, upgrade and
-/// rollback (decision 0105). It writes only what has changed, and replaces a token only if it was
-/// revoked.
+/// rollback (docs/internals/architecture.md). It writes only what has changed, and replaces a token
+/// only if it was revoked.
 ///
 /// A token is revoked when its line leaves the token file. Its hash is then kept beside the file,
 /// so that no earlier revision brings it back. The job cannot simply empty the Secret of a client

@@ -27,7 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/// Writes a backup into a closed cluster page by page (docs/internals/protocols/restore.md).
+/// Writes a backup into a closed cluster page by page
+/// (docs/internals/transactions.md#restoring-by-pages).
 ///
 /// The keys of a partition must arrive in their order. So each partition belongs to one *lane*,
 /// which sends one page at a time. What no page can carry goes through a [RecordPipeline].

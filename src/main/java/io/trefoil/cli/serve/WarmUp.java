@@ -32,10 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/// Sends requests to this node during its slow start, until it answers them promptly (decision
-/// 0097). They come in through the ports and reach the other nodes like those of clients, so Java
-/// loads and compiles the code that clients will need. Their keys are [hidden][HiddenKeys#WARM_UP],
-/// and expire after a few seconds.
+/// Sends requests to this node during its slow start, until it answers them promptly
+/// (docs/internals/overload.md). They come in through the ports and reach the other nodes like
+/// those of clients, so Java loads and compiles the code that clients will need. Their keys are
+/// [hidden][HiddenKeys#WARM_UP], and expire after a few seconds.
 @Singleton
 final class WarmUp {
   private static final Logger LOG = Logger.getLogger(WarmUp.class);

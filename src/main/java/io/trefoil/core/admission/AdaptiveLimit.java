@@ -12,7 +12,7 @@ import java.time.Duration;
 ///
 /// The second term keeps work flowing where a single round trip already takes longer than the
 /// target. This is the delay-based congestion control of FAST TCP (Wei et al., 2006), with a fixed
-/// target in place of the shortest round trip (decision 0081).
+/// target in place of the shortest round trip (docs/internals/overload.md).
 public final class AdaptiveLimit {
 
   /// The share of the error that one round trip corrects. Correcting all of it would oscillate,

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Brings a request to the hosts of all members, and their answers back (decision 0094). It does
-/// not look into either.
+/// Brings a request to the hosts of all members, and their answers back (docs/internals/redis.md).
+/// It does not look into either.
 ///
 /// A process hears each request at most once, and those of one sender in their order (FIFO
 /// broadcast). It misses requests only if their sender fails, or cannot reach it for a long time.

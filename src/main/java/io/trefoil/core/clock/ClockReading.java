@@ -1,6 +1,6 @@
 package io.trefoil.core.clock;
 
-/// The clock fields in a packet's header (docs/internals/protocols/time.md).
+/// The clock fields in a packet's header (docs/internals/time.md).
 ///
 /// @param wallMillis the sender's own wall clock, not corrected by others; milliseconds since 1970
 /// @param nanos the sender's monotonic clock, in nanoseconds

@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// Requests pile up in socket buffers during a freeze, and do not say when they were sent. If they
 /// got their full timeout afterwards, the node could execute a write long after its client has
-/// given up. So [#waitedMillis] is subtracted from their timeout (decision 0027).
+/// given up. So [#waitedMillis] is subtracted from their timeout.
 ///
 /// A running process handles an input at least every [#PULSE]. A clearly longer gap is a freeze.
 /// The host then reads all its sockets once, and says that it has [#caughtUp]. A request that it

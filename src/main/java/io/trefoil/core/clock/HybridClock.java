@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// A node's source of the time, of timestamps and of ballots (docs/internals/protocols/time.md,
-/// decision 0006).
+/// A node's source of the time, of timestamps and of ballots (docs/internals/time.md).
 ///
 /// **The cluster's time** ([#wallMillis]) is the median of the nodes' wall clocks, as [MedianClock]
 /// estimates it. Expiry is computed and judged by this time.
@@ -25,7 +24,7 @@ import java.util.Set;
 /// ballot. Safety needs only that no ballot is used twice, and that does not depend on any clock.
 /// Each ballot contains a *draw* made of a counter and the node's *run*, the number of its start.
 /// The run is on disk before the first packet is sent, so a draw never repeats, even after a
-/// restart with a clock that was set back (decision 0003).
+/// restart with a clock that was set back.
 public final class HybridClock {
 
   /// Timestamps that are further ahead of the cluster's time than this are not followed.

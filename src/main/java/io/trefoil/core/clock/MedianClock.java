@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Estimates the cluster's time: the median of the wall clocks of this node and its peers. A
-/// minority of wrong clocks cannot move it (docs/internals/protocols/time.md, decisions 0006 and
-/// 0062).
+/// minority of wrong clocks cannot move it (docs/internals/time.md).
 ///
 /// ## Leads
 ///

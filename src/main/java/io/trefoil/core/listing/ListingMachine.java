@@ -26,7 +26,7 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import java.util.Set;
 
-/// The state machine for listings (docs/internals/protocols/listing.md). It plays two roles: a
+/// The state machine for listings (docs/internals/watch.md#listings). It plays two roles: a
 /// [KeyLister] answers each [ListRequest] of this node's clients with one page, and a [KeyServer]
 /// tells listing nodes which keys this node holds. [SummaryCounter] and [SummaryServer] do the same
 /// for a [CountRequest].

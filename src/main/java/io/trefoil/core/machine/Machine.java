@@ -4,8 +4,8 @@ import io.trefoil.core.model.Check;
 
 /// One protocol as a deterministic state machine: an input and the time go in, and effects come
 /// out. A machine does no I/O, reads no clock and starts no thread, so the same code runs in
-/// production and in the simulator (decision 0002). It is not thread-safe; its host calls it for
-/// one input at a time.
+/// production and in the simulator. It is not thread-safe; its host calls it for one input at a
+/// time.
 ///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms

@@ -51,9 +51,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Membership and failure detection: SWIM (Das, Gupta, Motivala, 2002) with Lifeguard (Dadgar,
-/// Phillips, Currey, 2018); docs/internals/protocols/membership.md has the rules. The view is
-/// eventually consistent, and may be stale or wrong. It decides which nodes are asked first, and
-/// never counts towards a quorum.
+/// Phillips, Currey, 2018); docs/internals/membership.md has the rules. The view is eventually
+/// consistent, and may be stale or wrong. It decides which nodes are asked first, and never counts
+/// towards a quorum.
 ///
 /// This class passes each input to the part that handles it. After every input it does what may
 /// follow from any of them: probes of new suspects, the isolation check, the next round of gossip.

@@ -1,3 +1,3 @@
 /// Membership and failure detection: SWIM with Lifeguard, as described in
-/// docs/internals/protocols/membership.md. The state machine is [io.trefoil.core.membership.Swim].
+/// docs/internals/membership.md. The state machine is [io.trefoil.core.membership.Swim].
 package io.trefoil.core.membership;

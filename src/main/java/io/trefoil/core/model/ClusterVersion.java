@@ -1,8 +1,8 @@
 package io.trefoil.core.model;
 
 /// The versions of the protocol between nodes, and of what nodes keep on disk. A cluster has one
-/// version, which is in its map (docs/internals/protocols/map.md#the-clusters-version). A node uses
-/// only what that version allows, so that it works with the nodes of the release before.
+/// version, which is in its map (docs/internals/map.md#the-clusters-version). A node uses only what
+/// that version allows, so that it works with the nodes of the release before.
 ///
 /// | version | adds |
 /// | --- | --- |

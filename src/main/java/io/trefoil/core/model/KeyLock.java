@@ -3,8 +3,8 @@ package io.trefoil.core.model;
 import java.util.List;
 import java.util.Optional;
 
-/// A transaction's exclusive hold on a key (docs/internals/protocols/transactions.md). Until the
-/// lock is released, the key's value neither changes nor expires, and other operations wait.
+/// A transaction's exclusive hold on a key (docs/internals/transactions.md). Until the lock is
+/// released, the key's value neither changes nor expires, and other operations wait.
 ///
 /// The first lock that a transaction takes is its *primary*. The transaction is committed when that
 /// lock has a decision, and aborted when that lock is removed without one.

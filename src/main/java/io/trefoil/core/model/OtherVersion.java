@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /// Identifies a value that was overwritten by a writer who could not know it, because the partition
 /// had been forced to continue without the voters that held it. The value is saved under a key of
-/// its own, its *place*, so it can be listed, read and deleted like any other (decision 0036).
+/// its own, its *place*, so it can be listed, read and deleted like any other
+/// (docs/internals/recovery.md).
 ///
 /// @param key the key to which the value was originally written
 /// @param version the version that the value had there

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Whether a cluster waits for its restore, and which cluster it has been restored in place of
-/// (docs/internals/protocols/map.md#a-closed-cluster).
+/// (docs/internals/map.md#a-closed-cluster).
 ///
 /// @param phase never changes, except from `CLOSED` to `OPENED`
 /// @param replaces the id of the cluster whose clients should move to this one; 0 for none

@@ -19,7 +19,7 @@ public record Value(byte[] bytes, String contentType) {
 
   /// How long `bytes` bytes may take to reach another node when both nodes are busy: about one
   /// second per MiB. Timeouts are extended by this time, so that a large value is not sent again
-  /// while it is still on its way (decision 0042).
+  /// while it is still on its way.
   public static long transferMillis(long bytes) {
     return bytes / BYTES_PER_MILLI;
   }

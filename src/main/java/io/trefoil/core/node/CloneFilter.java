@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
-/// Keeps the packets of a clone away from the protocols (docs/internals/protocols/map.md#clones).
+/// Keeps the packets of a clone away from the protocols (docs/internals/recovery.md#clones).
 ///
 /// A process that has a member's identity but another address is either that member after a move,
 /// or a clone of its disk. The two differ only in whether the member still runs at its old address.

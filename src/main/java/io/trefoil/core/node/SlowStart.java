@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /// Keeps a node that has restarted or joined from being ready until it can handle its share of the
-/// clients (docs/internals/protocols/overload.md, decision 0097). Meanwhile the node votes, and
-/// serves whoever reaches it, but the other nodes deprioritize it.
+/// clients (docs/internals/overload.md). Meanwhile the node votes, and serves whoever reaches it,
+/// but the other nodes deprioritize it.
 ///
 /// The slow start ends when the host has found the node warm and the node has caught up, or when
 /// its time is over. It never begins again in the same run. Founders and a sole member have none,

@@ -3,8 +3,9 @@ package io.trefoil.core.operation;
 import io.trefoil.core.model.InitialValue;
 import java.util.List;
 
-/// Asks a closed cluster to store a page of a restore (docs/internals/protocols/restore.md). It
-/// ends within [#TIMEOUT_MILLIS], as [Outcome.PageStored] if it has succeeded.
+/// Asks a closed cluster to store a page of a restore
+/// (docs/internals/transactions.md#restoring-by-pages). It ends within [#TIMEOUT_MILLIS], as
+/// [Outcome.PageStored] if it has succeeded.
 ///
 /// @param restore a random number that all pages of one restore have
 /// @param values at most [#MAX_VALUES]. Within a partition, the keys of all pages must ascend. A

@@ -72,8 +72,8 @@ public sealed interface Operation {
   record Check(Key key, Condition condition) implements Operation {}
 
   /// A function from the records of several keys to writes and a result. It takes effect as a
-  /// whole, at one instant (docs/internals/protocols/transactions.md). It runs at its coordinator,
-  /// perhaps more than once, so it has no side effects.
+  /// whole, at one instant (docs/internals/transactions.md). It runs at its coordinator, perhaps
+  /// more than once, so it has no side effects.
   non-sealed interface Transaction extends Operation {
     /// The limit of [#size].
     int MAX_SIZE = KeyLock.RESERVED_VERSIONS;

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Throttles a node's background work, so that clients keep most of the node's time (decision
-/// 0076).
+/// Throttles a node's background work, so that clients keep most of the node's time
+/// (docs/internals/stabilization.md).
 ///
 /// As with Garage's tranquilizer, each piece of work is followed by a pause in proportion to the
 /// time that it took. With a share of 20 percent, 10 ms of work are followed by 40 ms of pause. On

@@ -27,7 +27,7 @@ import java.util.function.Function;
 /// gets one of the first three positions with a probability f that falls from 1 to 0 over the
 /// passes, so the variance is the sum of f(1-f) instead of f, with f = P[Poisson(x) <= 2]. The
 /// tables of Maglev are filled in passes for the same reason (Eisenbud et al., NSDI 2016, section
-/// 3.4). Figures: docs/internals/protocols/map.md.
+/// 3.4). `BalanceTest` checks the balance.
 ///
 /// The place of a node does not depend on other nodes. So a new node only moves others back, a
 /// leaving one only lets them move up, and nothing moves between nodes that stay (except for zones

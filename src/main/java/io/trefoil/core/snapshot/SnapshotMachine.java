@@ -35,9 +35,9 @@ import io.trefoil.core.snapshot.reader.SnapshotReader;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// The state machine for snapshots (docs/internals/protocols/snapshots.md). It plays three roles:
-/// the [SnapshotOwner] takes snapshots, the [PartHolder] keeps this node's parts of them, and the
-/// [SnapshotReader] merges parts into pages for clients.
+/// The state machine for snapshots (docs/internals/transactions.md#snapshots). It plays three
+/// roles: the [SnapshotOwner] takes snapshots, the [PartHolder] keeps this node's parts of them,
+/// and the [SnapshotReader] merges parts into pages for clients.
 public final class SnapshotMachine
     implements Machine<SnapshotMessage, SnapshotAlarm, SnapshotWrite> {
 

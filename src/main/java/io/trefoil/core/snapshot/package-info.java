@@ -1,2 +1,2 @@
-/// Snapshots: all keys as they were at one instant (docs/internals/protocols/snapshots.md).
+/// Snapshots: all keys as they were at one instant (docs/internals/transactions.md#snapshots).
 package io.trefoil.core.snapshot;

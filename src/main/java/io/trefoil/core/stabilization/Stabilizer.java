@@ -42,7 +42,7 @@ import java.util.function.ObjLongConsumer;
 
 /// The stabilization protocol of one node: fills the replicas of the partitions that the node votes
 /// for, checks that they equal those of the other voters, and notices when they no longer do
-/// (docs/internals/protocols/stabilization.md).
+/// (docs/internals/stabilization.md).
 ///
 /// Data is always pulled. In a *session*, the *asker* ([SyncClient]) compares the checksums of its
 /// replica with those of one other voter, the *source* ([SyncServer]), and fetches what differs.

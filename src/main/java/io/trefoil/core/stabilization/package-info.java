@@ -1,4 +1,4 @@
 /// Stabilization, the anti-entropy protocol that gives all voters of a partition complete and equal
-/// replicas (docs/internals/protocols/stabilization.md). Start reading at
+/// replicas (docs/internals/stabilization.md). Start reading at
 /// [io.trefoil.core.stabilization.Stabilizer].
 package io.trefoil.core.stabilization;

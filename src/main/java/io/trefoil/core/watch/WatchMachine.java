@@ -28,9 +28,9 @@ import io.trefoil.core.watch.protocol.WatchTurn;
 import io.trefoil.core.watch.server.ChangeServer;
 import java.util.function.Predicate;
 
-/// The state machine for watches (docs/internals/protocols/watch.md). It plays two roles: a
-/// [ChangeServer] gives this node's changes to the nodes that have watchers, and a [ChangeFollower]
-/// collects the changes of all voters for this node's watchers.
+/// The state machine for watches (docs/internals/watch.md). It plays two roles: a [ChangeServer]
+/// gives this node's changes to the nodes that have watchers, and a [ChangeFollower] collects the
+/// changes of all voters for this node's watchers.
 ///
 /// A watch starts with [Command.Watch] and ends with [Command.Unwatch]. Its events leave as
 /// [Event.OfWatch].

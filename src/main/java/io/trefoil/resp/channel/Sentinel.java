@@ -12,8 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the node that clients of Redis Sentinel should use, which they call the master (decision
-/// 0094).
+/// Finds the node that clients of Redis Sentinel should use, which they call the master.
 ///
 /// Any node that is ready would do. But libraries reconnect whenever they are told another address,
 /// so all nodes name the same one: the one that has been ready for the longest time. Nothing but

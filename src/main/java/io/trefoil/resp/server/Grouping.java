@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/// Decides whether commands that wait in a pipeline run as one transaction (decision 0099). That
-/// keeps their order, and takes a few round trips for all of them instead of a few for each. One
-/// instance serves all connections of a node. Thread-safe.
+/// Decides whether commands that wait in a pipeline run as one transaction
+/// (docs/internals/redis.md). That keeps their order, and takes a few round trips for all of them
+/// instead of a few for each. One instance serves all connections of a node. Thread-safe.
 final class Grouping {
   /// The most commands of one operation. Their keys may stay locked while one of them has no
   /// quorum. And on one key, so many short replies still fit into a datagram.

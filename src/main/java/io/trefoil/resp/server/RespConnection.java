@@ -42,8 +42,8 @@ import org.jboss.logging.Logger;
 /// dropped.
 ///
 /// A Redis client looks for another node only when its connection closes. So the connection ends
-/// when the node has been unable to serve for a while (decision 0085). No error announces that: a
-/// client would take it for the reply to its next command, or for a protocol error.
+/// when the node has been unable to serve for a while. No error announces that: a client would take
+/// it for the reply to its next command, or for a protocol error.
 final class RespConnection extends ChannelInboundHandlerAdapter implements Subscriber {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/// Takes the steps of a store's repair that depend on the other nodes (decision 0083).
+/// Takes the steps of a store's repair that depend on the other nodes (docs/internals/storage.md).
 /// - A store with a damaged file is repaired at the next start. The node goes on serving until the
 ///   steward allows it to stop, and then restarts.
 /// - What a repair has set aside is deleted when the other nodes are known to have the data.

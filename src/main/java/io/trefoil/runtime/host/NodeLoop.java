@@ -11,7 +11,7 @@ import io.vertx.core.impl.VertxInternal;
 ///
 /// Vert.x would give it one that does. Then the requests of hundreds of clients come between two
 /// packets of the node, and it misses the answers of its peers. The loop that accepts connections
-/// has hardly anything else to do (decision 0037).
+/// has hardly anything else to do.
 final class NodeLoop {
 
   private final Context context;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Finds out when the process has read what waits in its sockets now (decision 0027).
+/// Finds out when the process has read what waits in its sockets now (docs/internals/registers.md).
 ///
 /// The connections that wait must be accepted first. Then every event loop must poll its sockets.
 /// Neither needs an idle moment, so this also ends on a process that is busy all the time.

@@ -22,8 +22,8 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-/// Finds the live members to which the network does not carry this node's packets (decision 0085).
-/// Membership cannot find them: its probes are small datagrams, and may go through other members.
+/// Finds the live members to which the network does not carry this node's packets. Membership
+/// cannot find them: its probes are small datagrams, and may go through other members.
 ///
 /// Each member gets a *check* every 20 seconds. A check consists of *attempts* of three steps, a
 /// second apart. The first step sends a large packet over the stream. The other two ask by datagram

@@ -1,3 +1,3 @@
 /// What people see of the whole cluster: statistics, load, the timeline, and what is under way
-/// (decision 0070). All of it runs on the node's event loop, and decides nothing.
+/// (docs/internals/architecture.md). All of it runs on the node's event loop, and decides nothing.
 package io.trefoil.runtime.report;

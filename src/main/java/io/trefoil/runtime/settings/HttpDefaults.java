@@ -12,8 +12,7 @@ import io.trefoil.storage.FileDescriptors;
 /// - `quarkus.http.host`: a node listens on all interfaces if it has tokens or is open, else for
 ///   this machine only.
 /// - `quarkus.vertx.event-loops-pool-size`: one event loop for two processors serves HTTP. The node
-///   has a loop of its own, and each further one makes it wake up more often for less work
-///   (decision 0037).
+///   has a loop of its own, and each further one makes it wake up more often for less work.
 /// - `quarkus.oidc.token.allow-jwt-introspection`: a node asks the provider about a JWT with an
 ///   unknown key only if it has a client id. Without one, the question's failure hides the cause.
 /// - `quarkus.oidc.token.forced-jwk-refresh-interval`: a node asks for the provider's keys every

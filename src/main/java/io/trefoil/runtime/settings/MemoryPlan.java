@@ -13,7 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 
-/// How a node shares out its memory, `trefoil.memory` (decision 0075). All sizes are in bytes.
+/// How a node shares out its memory, `trefoil.memory` (docs/internals/overload.md). All sizes are
+/// in bytes.
 ///
 /// @param program code, classes, compilers, stacks, and what the C library wastes
 /// @param scripts Lua's heap. It is the same in every plan: a script must end alike on all nodes

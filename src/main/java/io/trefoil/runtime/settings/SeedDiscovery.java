@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Learns the present addresses of nodes from a load balancer in front of their health ports. Name
-/// servers may keep an old address, or the lack of one, for half a minute (decision 0104).
+/// servers may keep an old address, or the lack of one, for half a minute.
 ///
 /// The answers are trusted as little as those of a name server: they only say where to send packets
 /// that are encrypted with the cluster's key. It blocks, and is not thread-safe.

@@ -58,8 +58,8 @@ public final class RocksDatabase implements AutoCloseable {
   /// older tables have their whole index in one block.
   private static final int BLOCK_CACHE_PART_BITS = 1;
 
-  /// The share of the block cache in which indexes and filters are not pushed out by values
-  /// (decision 0106).
+  /// The share of the block cache in which indexes and filters are not pushed out by values.
+  /// Otherwise a lookup in a large store would often have to read its index from the disk.
   private static final double INDEX_CACHE_SHARE = 0.8;
 
   /// Only one in so many keys of a table's index is stored whole, which halves the index.
@@ -250,6 +250,7 @@ public final class RocksDatabase implements AutoCloseable {
         familyOptions(common, cache, filter)
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
+    // Only the last level is compressed. It has most of the data, and is rewritten least often.
     ColumnFamilyOptions registerFamily =
         new ColumnFamilyOptions(family)
             .setCompressionType(CompressionType.NO_COMPRESSION)

@@ -23,7 +23,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 
-/// Replaces a damaged database with a new one, before the node starts (decision 0083).
+/// Replaces a damaged database with a new one, before the node starts (docs/internals/storage.md).
 ///
 /// It copies the node's own state, and then the replicas one by one, and builds their index. A
 /// replica that cannot be read completely is marked as damaged: the node does not vote for it, and

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Prints the measurements of decision 0005. Run by hand: arguments are `detect|false`, the number
-/// of nodes, the loss in per cent, suspicionMin in ms, the number of second opinions, and for
-/// `detect` the number of crashes, for `false` the virtual minutes.
+/// Measures failure detection with other settings than the defaults. Run by hand: arguments are
+/// `detect|false`, the number of nodes, the loss in per cent, suspicionMin in ms, the number of
+/// second opinions, and for `detect` the number of crashes, for `false` the virtual minutes.
 final class ScaleTable {
 
   private ScaleTable() {}

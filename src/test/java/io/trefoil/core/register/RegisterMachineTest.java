@@ -39,8 +39,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The paths of docs/internals/protocols/registers.md, one message at a time. Nodes 0, 1 and 2
-/// vote; node 3 only coordinates.
+/// The paths of docs/internals/registers.md, one message at a time. Nodes 0, 1 and 2 vote; node 3
+/// only coordinates.
 class RegisterMachineTest {
 
   private static final Key KEY = new Key("k");

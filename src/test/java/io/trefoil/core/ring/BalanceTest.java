@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// How evenly keys lie, and how many move: the figures of docs/internals/protocols/map.md.
+/// How evenly keys lie, and how many move when the members change.
 @Tag("simulation")
 final class BalanceTest {
 

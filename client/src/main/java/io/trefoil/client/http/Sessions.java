@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Gives the writes of one client their Idempotency-Keys (docs/internals/protocols/registers.md,
- * "Sessions"). Thread-safe.
+ * Gives the writes of one client their Idempotency-Keys (docs/internals/registers.md, "Applying a
+ * change once"). Thread-safe.
  *
  * <p>A key remembers only the last write of each session. So a write takes the lowest session in
  * which none of its keys has an open write. Most writes get the first one.

@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// How a node without a map gets the first one (docs/internals/protocols/map.md, decision 0004).
-/// The seeds decide it once. All other nodes ask them for it.
+/// How a node without a map gets the first one (docs/internals/map.md). The seeds decide it once.
+/// All other nodes ask them for it.
 ///
 /// ## Why there is at most one first map
 ///

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Follows the members that are [joining][MapMember#isJoining]: how far each has come, why it does
-/// not advance, and when the steward may end its join (decision 0082). Every node has a tracker.
+/// not advance, and when the steward may end its join (docs/internals/map.md). Every node has a
+/// tracker.
 ///
 /// A member's *share* is the set of partitions that the ring assigns to it. Its join ends only when
 /// it has a complete replica of each of them. If no other data is moving then, the join also waits

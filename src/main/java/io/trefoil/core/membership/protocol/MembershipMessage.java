@@ -5,8 +5,8 @@ import io.trefoil.core.model.Peer;
 import java.time.Duration;
 import java.util.List;
 
-/// The messages between members; docs/internals/protocols/membership.md has the table. `claims` is
-/// gossip that travels along. If the receiver itself is accused, that accusation comes first.
+/// The messages between members (docs/internals/membership.md). `claims` is gossip that travels
+/// along. If the receiver itself is accused, that accusation comes first.
 public sealed interface MembershipMessage {
 
   /// Asks whether the target is alive. Answered by [Ack], or by [WrongTarget].

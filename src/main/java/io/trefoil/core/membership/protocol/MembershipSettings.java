@@ -2,8 +2,8 @@ package io.trefoil.core.membership.protocol;
 
 import java.time.Duration;
 
-/// The settings of the membership protocol; decision 0005 has the measurements behind the defaults.
-/// N is the number of live members, h the local health score.
+/// The settings of the membership protocol; docs/internals/membership.md has the reasons for the
+/// defaults. N is the number of live members, h the local health score.
 ///
 /// @param period T: each member probes one other every T*(1+h). Default 500 ms. Higher: less
 ///   traffic (bytes/s fall as 1/T), slower detection (first suspicion after about T/2 + T)

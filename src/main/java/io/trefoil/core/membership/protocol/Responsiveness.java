@@ -3,8 +3,8 @@ package io.trefoil.core.membership.protocol;
 import java.util.List;
 
 /// What a member says about its own speed, so that all other members deprioritize the same ones
-/// (docs/internals/protocols/overload.md). If each judged by its own measurements, they would
-/// choose different proposers for a key, and these would outbid each other.
+/// (docs/internals/overload.md). If each judged by its own measurements, they would choose
+/// different proposers for a key, and these would outbid each other.
 ///
 /// @param isStarting whether it has just started, and is not ready for clients yet
 /// @param isFar whether its distance is much larger than that of most members

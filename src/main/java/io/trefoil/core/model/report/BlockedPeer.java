@@ -2,7 +2,8 @@ package io.trefoil.core.model.report;
 
 import io.trefoil.core.model.NodeId;
 
-/// A live member to which the network does not carry a node's packets (decision 0085).
+/// A live member to which the network does not carry a node's packets
+/// (docs/internals/transport.md).
 ///
 /// @param protocol what does not get through
 public record BlockedPeer(NodeId peer, IpProtocol protocol) {

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// What the clients of one node have asked for in the last minute (decision 0101). The amounts are
-/// estimated from samples. No number is negative.
+/// What the clients of one node have asked for in the last minute. The amounts are estimated from
+/// samples. No number is negative.
 ///
 /// @param millis the length of the time that the amounts are about
 /// @param total of all requests; its name is empty

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A request for a node's statistics, timeline and load, or the answer to it (decision 0070); or a
-/// part of the check of the network path between two nodes (decision 0085).
+/// A request for a node's statistics, timeline and load, or the answer to it; or a part of the
+/// check of the network path between two nodes.
 public sealed interface ReportMessage {
 
   /// Asks a node for the part of its report that the sender does not have yet.

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// A voter's side of a restore by pages (docs/internals/protocols/restore.md).
+/// A voter's side of a restore by pages (docs/internals/transactions.md#restoring-by-pages).
 ///
 /// It takes a page only if it has never had a register for any of its keys ([Marks]). So a page
 /// replaces nothing and breaks no promise, and its ballot loses to every ordinary write.

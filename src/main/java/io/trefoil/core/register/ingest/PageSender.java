@@ -24,8 +24,9 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The coordinator's side of a restore by pages (docs/internals/protocols/restore.md). A page goes
-/// through three phases, each of which needs the answer of every node that it asks:
+/// The coordinator's side of a restore by pages
+/// (docs/internals/transactions.md#restoring-by-pages). A page goes through three phases, each of
+/// which needs the answer of every node that it asks:
 /// 1. All voters of the cluster confirm that they have this node's map, which is closed.
 /// 2. The other voters store their parts.
 /// 3. This node stores its own. It comes last, because it may have been frozen since phase 1.

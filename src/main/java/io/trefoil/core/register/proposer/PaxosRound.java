@@ -44,7 +44,7 @@ import java.util.function.BiFunction;
 /// Only the own replica is asked to promise. The round evaluates its state, and asks the other
 /// voters to accept the result unless they have accepted a higher ballot. Such a voter promises and
 /// accepts in one step. Together with this node it is a quorum that has promised and reported no
-/// later state, so it accepts only what an ordinary prepare would have allowed (decision 0091).
+/// later state, so it accepts only what an ordinary prepare would have allowed.
 ///
 /// A round makes one attempt, and reports one [Result]. Its [KeyQueue] decides when to try again.
 final class PaxosRound {

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The proposer role of a node: changes keys for coordinators and for repairs
-/// (docs/internals/protocols/registers.md).
+/// (docs/internals/registers.md).
 ///
 /// This class is the entrance. It admits work, and hands it to the [KeyQueue] of its key, which
 /// exists only while the key has work. Everything that must last is in the key's register on the

@@ -1,5 +1,5 @@
 /// The proposer: applies the batches of all coordinators to a key, one Paxos round after the other
-/// (docs/internals/protocols/registers.md).
+/// (docs/internals/registers.md).
 ///
 /// The classes fall into two groups, and only the first decides what is stored and answered:
 /// - **Safety.** `PaxosRound` is the algorithm, and `Term` says when it may skip the prepare.

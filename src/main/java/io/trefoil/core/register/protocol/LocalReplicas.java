@@ -42,8 +42,8 @@ public interface LocalReplicas extends ReplicaDamage {
   ///
   /// A page from the other voter can be out of date when it arrives, and contain a value that has
   /// been deleted since. Only the local tombstone keeps that value from being installed. So no
-  /// tombstone of the partition is removed while the mark is set (decision 0013,
-  /// `MovingVotersTest.aTombstoneIsKeptWhileItsPartitionIsCopied`).
+  /// tombstone of the partition is removed while the mark is set
+  /// (`MovingVotersTest.aTombstoneIsKeptWhileItsPartitionIsCopied`).
   ///
   /// @param isCopying false ends the copying, and abandons the registers that [#install] has had to
   ///   put off

@@ -12,7 +12,7 @@ public record RegisterMemory(MemoryPool pool, int cachedRegisters, int pendingKe
 
   /// Enough for the busy keys, and so few that other registers are evicted while they are still in
   /// the garbage collector's young generation. Those are served from the storage engine's cache,
-  /// where they take less room and cause no garbage collection (decision 0075).
+  /// where they take less room and cause no garbage collection.
   private static final int CACHED = 256;
 
   /// The default numbers.

@@ -14,7 +14,7 @@ import io.trefoil.core.operation.Request;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages of the register protocol (docs/internals/protocols/registers.md).
+/// The messages of the register protocol (docs/internals/registers.md).
 ///
 /// A coordinator sends changes to a proposer with [Submit]. Coordinators and proposers send an
 /// [Ask] to the voters of a key, which reply with an [Answer]. Any message may be lost, duplicated

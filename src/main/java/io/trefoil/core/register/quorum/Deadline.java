@@ -3,7 +3,7 @@ package io.trefoil.core.register.quorum;
 import io.trefoil.core.machine.Now;
 
 /// The moment at which a client stops waiting, by both clocks of this machine. The monotonic clock
-/// stands still while a machine is suspended, so the wall clock counts too (decision 0027).
+/// stands still while a machine is suspended, so the wall clock counts too.
 ///
 /// @param nanos the deadline on the monotonic clock
 /// @param wallMillis the deadline on this machine's wall clock, in milliseconds since 1970

@@ -22,8 +22,8 @@ import java.util.Optional;
 /// voter, it is enough that the voter with the highest ballot knows that this was chosen.
 ///
 /// At first only the nearest quorum is asked, and only its first voter sends the record; the others
-/// send their ballots. The remaining voters are asked if these disagree or are late (decision
-/// 0047).
+/// send their ballots. The remaining voters are asked if these disagree or are late
+/// (docs/internals/registers.md).
 public abstract class QuorumRead extends RoundTrip {
 
   private final OperationKind kind;

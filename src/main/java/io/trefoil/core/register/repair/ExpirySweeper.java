@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Ends the values that have expired, and frees their disk space (decision 0086).
+/// Ends the values that have expired, and frees their disk space.
 ///
 /// By the clock, clients no longer see an expired value. But clocks can be set back. So the expiry
 /// is final only when a tombstone has been chosen in place of the value, and only then are watchers

@@ -39,7 +39,7 @@ import java.util.Optional;
 /// over too, because this node may be replacing a voter that made the same promise. Without that
 /// promise, this node could help to form a quorum for a record that has already lost
 /// (`CopiedPromisesTest.whatWasPromisedAwayIsNotChosenByCopyingIt`; the proof is in
-/// docs/internals/protocols/stabilization.md).
+/// docs/internals/stabilization.md).
 ///
 /// A record that a promise forbids cannot just be skipped. It may have been chosen, and a replica
 /// that lacks a chosen record must not count as complete. So the register is *stalled*, and the key
@@ -48,7 +48,7 @@ import java.util.Optional;
 ///
 /// The floor is taken over, but keeps no copied record out. It was raised by the tombstone of one
 /// key, and other keys may have chosen records below it. A deleted value still cannot return,
-/// because no tombstone is removed while the partition is being copied (decision 0013).
+/// because no tombstone is removed while the partition is being copied.
 ///
 /// If this node has returned to a partition that was forced to continue without it, a register is
 /// also stalled until the local record is safe; see [ReplicaTable#isNewer] and

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Runs the transactions of this node's clients (docs/internals/protocols/transactions.md).
+/// Runs the transactions of this node's clients (docs/internals/transactions.md).
 ///
 /// Each key belongs to at most one [Attempt] of this node. Transactions that need such a key wait
 /// here, without any lock, and then run together as a [TransactionGroup]. No group overtakes an

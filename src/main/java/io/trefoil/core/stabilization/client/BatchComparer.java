@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /// Compares the replicas that are waiting for a session, hundreds in one message, and takes the
-/// equal ones out of the [WorkQueue] (decision 0088). After a restart or a move, most replicas are
-/// equal, so only a few sessions remain.
+/// equal ones out of the [WorkQueue]. After a restart or a move, most replicas are equal, so only a
+/// few sessions remain.
 ///
 /// This is only a shortcut. A partition keeps its place in the queue while its batch is under way,
 /// so a lost message needs no repetition. Batches use only the checksums in memory, and are

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 ///
 /// A bucket is finished once its checksums were equal in one comparison. Only keys that this
 /// session has fetched are ever left out. So every key of a finished bucket was either fetched or
-/// found equal, whatever the suspects were (decision 0077;
-/// `CleanRestartTest.anOverflowEndsAlthoughOneKeyIsNeverEqual` shows the case of a busy key).
+/// found equal, whatever the suspects were
+/// (`CleanRestartTest.anOverflowEndsAlthoughOneKeyIsNeverEqual` shows the case of a busy key).
 final class Difference {
 
   /// The limit on comparisons in one session, because ongoing writes can bring new suspects

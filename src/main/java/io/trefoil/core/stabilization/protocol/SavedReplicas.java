@@ -4,7 +4,7 @@ import io.trefoil.core.model.Key;
 import java.util.List;
 
 /// What a node saves about its replicas at a clean stop, so that it need not read them all at the
-/// next start (decision 0077). It must be the last write of the run.
+/// next start (docs/internals/stabilization.md). It must be the last write of the run.
 ///
 /// @param run the number of the run that saved it. Only the next run may use it, because that run's
 ///   writes make it obsolete (`Rule.USE_SAVED_SUMS_ONCE`)

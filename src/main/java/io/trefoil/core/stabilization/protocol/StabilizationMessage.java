@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The messages by which one voter of a partition, the *asker*, gets everything that another voter,
-/// the *source*, holds (docs/internals/protocols/stabilization.md).
+/// the *source*, holds (docs/internals/stabilization.md).
 ///
 /// The asker repeats a request until it is answered. The source keeps no state between requests, so
 /// messages may be lost, duplicated or reordered, and the source may restart.

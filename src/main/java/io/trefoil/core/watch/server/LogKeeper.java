@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Keeps this node's [ChangeLog] on disk while other nodes follow it, and continues it after a
-/// restart (decision 0087). To a follower, the restart then looks like a pause.
+/// restart (docs/internals/watch.md). To a follower, the restart then looks like a pause.
 ///
 /// ## Why a continued log has no gap
 ///

@@ -9,7 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A cluster of the test kit as a Dev Service (decision 0096). */
+/**
+ * A cluster of the test kit as a Dev Service. It lives in the build's class loader, which survives
+ * live reloads. A test cannot see those classes, so it sends commands through Quarkus's {@code
+ * DevConsoleManager}, which all class loaders share.
+ */
 final class TrefoilDevService implements Startable {
   private final TrefoilCluster cluster;
 
