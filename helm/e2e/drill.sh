@@ -1,4 +1,4 @@
-# The drill of docs/operations/disasters.md, as a part of e2e.sh, whose variables and functions it uses. The cluster
+# The drill of docs/operations/failures.md, as a part of e2e.sh, whose variables and functions it uses. The cluster
 # is lost twice with its namespace, and one helm command brings it back from S3. A Java application runs throughout.
 
 bucket=s3://backups/e2e

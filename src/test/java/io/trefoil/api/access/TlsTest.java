@@ -41,8 +41,8 @@ import javax.net.ssl.SSLContext;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
-/// A node with the settings for TLS that docs/guides/security.md names. It has a certificate of its
-/// own, and trusts clients with the same one.
+/// A node with the settings for TLS that docs/operations/security.md names. It has a certificate of
+/// its own, and trusts clients with the same one.
 @QuarkusTest
 @TestProfile(TlsTest.WithTls.class)
 class TlsTest extends ApiTest {

@@ -49,7 +49,7 @@ class FrozenNodeIT {
 
   @Test
   void aRedisClientMovesOn() throws IOException {
-    String example = RunningProxy.documented(Kind.HAPROXY, "redis.md");
+    String example = RunningProxy.documented(Kind.HAPROXY, "guides/redis.md");
     for (int node = 1; node <= 3; node++) {
       example =
           example.replace(
@@ -82,7 +82,8 @@ class FrozenNodeIT {
   /// The timeouts of the configuration are raised, so that only the health check can end the wait.
   @Test
   void aWatcherMovesOn() throws IOException {
-    String example = RunningProxy.documented(Kind.HAPROXY, "proxies.md").replace("65s", "1d");
+    String example =
+        RunningProxy.documented(Kind.HAPROXY, "operations/proxies.md").replace("65s", "1d");
     for (int node = 1; node <= 3; node++) {
       example = example.replace("10.0.0." + node + ":8080", "127.0.0.1:" + httpPort(node));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The configurations of docs/guides/proxies.md, each with its proxy, where that is installed.
+/// The configurations of docs/operations/proxies.md, each with its proxy, where that is installed.
 @QuarkusTest
 @TestProfile(RealNode.class)
 @Tag("external")

@@ -103,7 +103,7 @@ final class RunningProxy implements AutoCloseable {
   RunningProxy(Kind kind, int node, Path folder) throws IOException {
     this(
         kind,
-        documented(kind, "proxies.md")
+        documented(kind, "operations/proxies.md")
             .replace("10.0.0.1:8080", "127.0.0.1:" + node)
             .replace("10.0.0.2:8080", "127.0.0.1:1")
             .replace("10.0.0.3:8080", "127.0.0.1:2"),
@@ -144,9 +144,9 @@ final class RunningProxy implements AutoCloseable {
     }
   }
 
-  /// The configuration for a proxy in a page of docs/guides.
+  /// The configuration for a proxy in a page, whose path begins below docs.
   static String documented(Kind kind, String page) throws IOException {
-    String document = Files.readString(Path.of("docs/guides", page));
+    String document = Files.readString(Path.of("docs", page));
     int begin = document.indexOf(kind.fence) + kind.fence.length();
     return document.substring(begin, document.indexOf("```", begin));
   }
