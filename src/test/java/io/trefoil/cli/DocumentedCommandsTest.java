@@ -48,11 +48,11 @@ class DocumentedCommandsTest {
     assertTrue(calls.size() > 100, () -> "only " + calls.size() + " were found");
   }
 
-  /// Three pods refuse it, as docs/guides/runbooks/README.md says where it names the command.
+  /// Three nodes refuse it, as docs/guides/runbooks/README.md says where it names the command.
   @Test
   void noRunbookOfAnAlertTakesAMemberOutThatIsNotLost() throws IOException {
     assertEquals(
-        List.of("decommission POD --watch"),
+        List.of("decommission NAME --watch"),
         calls("docs/guides/runbooks").stream()
             .filter(call -> call.startsWith("decommission ") && !call.contains(" --lost"))
             .toList());
