@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Measures one build for about half an hour, and names the performance targets that it misses; the exit code is then 1.
-Needs root, to set CPU quotas, and a machine that does nothing else. docs/reference/benchmarks.md lists the parts and their targets."""
+Needs root, to set CPU quotas, and a machine that does nothing else. TARGETS in this file lists the parts and their targets.
+A ratio that misses by less than two standard errors is called unclear. Repeat a miss with --parts before you trust it."""
 
 import argparse
 import json
@@ -38,6 +39,7 @@ IMPORT = "import, {tenth} cores"
 REFERENCE_SECONDS = 1.8
 
 # The arguments of run.py, and the targets of that run. A quota is half or a tenth of a core of the reference machine.
+# Three ratios lie at their bounds, and may be unclear: the Java client's reads, retries on 3,000 keys, and 1,000 quiet watchers.
 TARGETS = {
     "garbage --warm-up 120": [Target("write", "allocated_kb", most=33), Target("read", "allocated_kb", most=14)],
     "clients --brief --rounds 15 --warm-up 90": [

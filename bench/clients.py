@@ -1,4 +1,8 @@
-"""The parts 'clients' and 'retries': the speed of a Java application, and what its retry protection costs the nodes."""
+"""The parts 'clients' and 'retries': the speed of a Java application, and what its retry protection costs the nodes.
+
+In 'retries', the load generator imitates the sessions of eight Java clients with eight connections each. Each row has its own keys.
+Nodes remember protected writes for a while, so the loads take turns throughout the warm-up, too.
+"""
 
 import json
 import random

@@ -1,4 +1,26 @@
-"""The part 'overload': more clients than the nodes can serve with their CPU quota. One build runs at a time."""
+"""The part 'overload': more clients than the nodes can serve with their CPU quota. One build runs at a time.
+
+Each row is one trial. Rates and CPU time are of the time after the lead-in; failures count from the first request to the last
+response. Between two trials the quota is lifted, until all nodes are ready and all keys have their replicas.
+The ratio to the fewest clients should be at least 0.9.
+
+Cases that load_of does not describe:
+  import       'trefoil load' after a crash of all nodes
+  restarted    mixed, after such a crash; the quota begins when the nodes are ready
+  one-slow     mixed; only one node has a quota
+  lifted       mixed, from the moment at which the quota is lifted; the ratio is to as many clients without a quota
+
+Figures, in which each operation of a batch or a pipeline counts:
+  rate, p99_ms      of the operations that succeeded
+  whole_rate        batches in which every operation succeeded
+  refused_rate      429 or TRYAGAIN
+  unknown           the outcome 'unknown', or UNKNOWN
+  client_timeouts   no response within TIMEOUT
+  quota_share       the CPU time of the busiest node that has a quota
+  bystander_*       one more client at the same address, which writes twice a second, each time on a new connection
+  liveness_*        a probe of each node once a second
+  leases_lost, suspected, dead   from the nodes' event streams; a member that two nodes suspect counts twice
+"""
 
 import http.client
 import itertools

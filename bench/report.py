@@ -1,18 +1,29 @@
 #!/usr/bin/env python3
-"""Writes the tables and the charts of docs/reference/benchmarks.md from the results of run.py."""
+"""Writes the tables and the charts of docs/reference/benchmarks.md, and the table of README.md, from the results of run.py.
+
+In these pages, the text between <!--NAME--> and <!--/NAME--> is replaced. They show a selection; --all prints every figure.
+"""
 
 import argparse
 import json
 import re
+from collections.abc import Callable, Iterable
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any, NamedTuple
 
 from clusters import TOP
 
 RESULTS = TOP / "bench/results.json"
 PAGE = TOP / "docs/reference/benchmarks.md"
-HEADING, NEXT_HEADING = "\n## Results\n", "\n## "
+README = TOP / "README.md"
+GENERATED = re.compile(r"<!--(\w+)-->.*?<!--/\1-->", re.DOTALL)
 OTHERS = ("etcd", "Valkey")
+STORE_NAMES = {"jar": "JVM"}
+
+Figures = dict[str, Any]
+Row = dict[str, Figures]  # by store
+Rows = dict[str, Row]  # by label
 
 # How run.py prints a result. Each line has those of its figures that were measured.
 LINES = (
@@ -50,21 +61,84 @@ def markdown(heads, lines):
     return "\n".join("| " + " | ".join(line) + " |" for line in [heads, ["---"] * len(heads), *lines])
 
 
-def overview(title, rows):
-    """One figure for each row and store: the first of LINES that was measured."""
-    def cell(figures):
-        if title == "retries":
-            return "".join(phrases({name: value for name, value in figures.items() if name.startswith("cpu_us")}))
-        if title in ("features", "growth", "pipelines") or title == "clients" and "busiest_share" in figures:
-            return "".join(phrases({name: value for name, value in figures.items() if name.startswith(("rate", "median"))}))
-        if "slowest_ms" in figures:
-            return "{seconds:.0f} s; slowest request {slowest_ms:,.0f} ms".format(**figures)
-        if "slow_share" in figures:
-            return "{seconds:.0f} s; {failed:,} failed, {slow_share:.1%} slow".format(**figures)
-        return next((form.format(figures[name]) for name, form in LINES[0].items() if name in figures), "")
+class View(NamedTuple):
+    """Shows each row whose label begins with a match of the pattern. The label can refer to that match and its groups."""
 
-    stores = builds(rows.values()) + [other for other in OTHERS if any(other in row for row in rows.values())]
-    return markdown(["", *stores], [[label, *(cell(row.get(store, {})) for store in stores)] for label, row in rows.items()])
+    pattern: str
+    form: str
+    label: str = r"\g<0>"
+
+
+RATE, SECONDS, RATIO = "{rate:,.0f}/s", "{seconds:.1f} s", "×{rate_ratio:.2f} ± {rate_error:.2f}"
+UNDER_LOAD = SECONDS + ", ×{rate_ratio:.2f}"
+
+# The tables of the page. A part can have several.
+VIEWS = {
+    "speed": [[View(".+", RATE), View("mixed-(1|64)$", "{p99_ms:.1f} ms", r"\g<0>, p99"),
+               View("mixed-64|large-16", "{peak_mib:,.0f} MiB", r"\g<0>, memory")]],
+    "clients": [[View("[^,]+$", RATE), View(".+, Lettuce", RATE)]],
+    "retries": [[View("(.+), protected", "×{cpu_us_ratio:.2f} ± {cpu_us_error:.2f}", r"\1")]],
+    "features": [[View(r"writes, (.+) \(×", RATIO, r"\1"), View("from .+", "{median_ms:.1f} ms")]],
+    "ycsb": [[View(".+", RATE)]],
+    "volume": [[View("(reads|overwrites).+", RATE), View("(?!reads|overwrites).+", "{seconds:.3g} s")]],
+    "redis": [[View("(.+), redis-benchmark", RATE, r"\1"), View(".+ idle connections", "{more_resident_mib:+.0f} MiB")]],
+    "pipelines": [[View(".+, pipelined|.+ connections", RATE)]],
+    "growth": [[View(r"(\w+), 9 nodes(, routed)?", RATIO, r"\1\2")]],
+    "distance": [[View(".+, (read|write|transfer)$", "{mean_ms:.1f} ms"), View(".+, (mixed-256|hot-put)", RATE)],
+                 [View(".+ ms, a .+", "{seconds:.0f} s; {slowest_ms:,.0f} ms")]],
+    "heal": [[View("from .+ (eviction|replicas)", UNDER_LOAD)]],
+    "restart": [[View("one node.+stable", UNDER_LOAD), View("all nodes.+", SECONDS)]],
+    "availability": [[View(".+", SECONDS + "; {failed:,} of {requests:,}")]],
+    "overload": [[View("((restarted|mixed|one-entrance|batches|pipelines|large).* cores), 1,000 clients",
+                       RATE + ", ×{rate_ratio:.2f}", r"\1")]],
+}
+
+
+def table(views: Iterable[View], rows: Rows) -> str:
+    shown = [(match.expand(view.label), view.form, row)
+             for view in views for label, row in rows.items() if (match := re.match(view.pattern, label))]
+    stores = builds(row for *_, row in shown) + [other for other in OTHERS if any(other in row for *_, row in shown)]
+    return markdown(["", *(STORE_NAMES.get(store, store) for store in stores)],
+                    [[label, *(form.format(**row[store]) if store in row else "" for store in stores)] for label, form, row in shown])
+
+
+def sizing(rows: Rows) -> list[str]:
+    """The bulk work in a sentence, and a line for each size of the store and of the memory. Only for the first build."""
+    build = builds(rows.values())[0]
+    of_build = {label: row[build] for label, row in rows.items()}
+    steps = [figures for label, figures in of_build.items() if label.startswith("load")]
+    lines: dict[str, list[Figures]] = {}
+    for label, figures in of_build.items():
+        if ": " in label:
+            lines.setdefault(label.split(": ")[0].replace(" keys", "").replace("container of ", ""), []).append(figures)
+    return [f"Loading took {sum(step['seconds'] for step in steps) / 60:.0f} minutes and {steps[-1]['disk_mib'] / 1024:.1f} GiB of disk, "
+            f"counting {of_build['count']['seconds']:.0f} s, and a backup {of_build['backup']['seconds']:.0f} s.",
+            markdown(["keys, container", "reads", "popular reads", "overwrites", "memory"],
+                     [[label, *(RATE.format(**figures) for figures in trials), f"{max(figures['peak_mib'] for figures in trials):,.0f} MiB"]
+                      for label, trials in lines.items()])]
+
+
+def occurrences(heading: str, figure: str, rows: Rows) -> list[str]:
+    """A sentence that names every trial in which the figure is not 0, also those that no table shows."""
+    found = [f"{figures[figure]:,} in *{label}* ({STORE_NAMES.get(store, store)})"
+             for label, row in rows.items() for store, figures in row.items() if figures.get(figure)]
+    return [f"{heading}: {'; '.join(found)}."] if found else []
+
+
+def failures(title: str, rows: Rows) -> list[str]:
+    if title == "overload":  # Refusals are the intended result there.
+        return occurrences("Unknown outcomes", "unknown", rows) + occurrences("Client timeouts", "client_timeouts", rows)
+    return [] if title == "availability" else occurrences("Failed requests", "failed", rows)
+
+
+def headline(results: dict[str, Any]) -> str:
+    """The table of the README."""
+    rows, conditions = results["clients"]["rows"], results["clients"]["conditions"]
+    stores = {"jar": "Trefoil on the JVM", "native": "Trefoil, native executable", "etcd": conditions.split(",")[0]}
+    columns = {"read": "reads", "write": "writes", "transfer-function": "transactions"}
+    lines = [[name, *(f"{round(rows[label][store]['rate'], -2):,.0f}" for label in columns)]
+             for store, name in stores.items() if store in rows["read"]]
+    return f"\n\n{markdown(['operations per second', *columns.values()], lines)}\n\n"
 
 
 def details(rows):
@@ -80,15 +154,19 @@ def details(rows):
                     [[label, store, *(cell(figures.get(name)) for name in names)] for label, store, figures in trials])
 
 
-def section(title, part):
+def section(title: str, part: dict[str, Any]) -> str:
+    """Continues the line that has the part's command."""
     rows = part["rows"]
-    failed = [f"{figures['failed']:,} in *{label}* ({store})"
-              for label, row in rows.items() for store, figures in row.items() if figures.get("failed")]
-    # Under overload, refusals are the intended result.
-    return [f"### Results: {title}", f"{part['conditions']}. [What the rows mean](#{title}).",
-            *charts(title, rows), overview(title, rows),
-            *([f"Failed requests: {', '.join(failed)}."] if failed and title != "overload" else []),
-            "<details><summary>All figures</summary>", details(rows), "</details>"]
+    tables = sizing(rows) if title == "sizing" else [table(views, rows) for views in VIEWS[title]]
+    return "\n\n".join([f"{part['conditions']}.", *tables, *failures(title, rows), *charts(title, rows), ""])
+
+
+def filled(page: Path, text_of: Callable[[str], str]) -> str:
+    """The text of the page, with new text between each pair of marks."""
+    text, count = GENERATED.subn(lambda mark: f"<!--{mark[1]}-->{text_of(mark[1])}<!--/{mark[1]}-->", page.read_text())
+    if not count:
+        raise SystemExit(f"{page} has no marks for generated text")
+    return text
 
 
 def charts(title, rows):
@@ -97,15 +175,15 @@ def charts(title, rows):
         with chart(title, height=2.2 * len(rows), panels=len(rows)) as panels:
             for (label, row), axes in zip(rows.items(), panels):
                 draw_timeline(label, row, axes)
-        yield f"![The slowest request of each second during restarts; the table has the figures](benchmarks-{title}.svg)"
+        yield f"![The slowest request of each second](benchmarks-{title}.svg)"
     elif title != "distance" and (compared := {label: row for label, row in rows.items() if "rate" in row.get("etcd", {})}):
         with chart(title, height=1.2 + 0.35 * len(compared)) as axes:
             draw_ratios(compared, axes)
-        yield f"![Throughput as a multiple of etcd's; the table has the figures](benchmarks-{title}.svg)"
+        yield f"![Ratios to etcd](benchmarks-{title}.svg)"
     if title == "sizing":
         with chart(title, height=3) as axes:
             draw_load(rows, axes)
-        yield f"![The rate of the load as the store grows; the table has the figures](benchmarks-{title}.svg)"
+        yield f"![The rate of loading](benchmarks-{title}.svg)"
 
 
 @contextmanager
@@ -156,15 +234,21 @@ def draw_ratios(rows, axes):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--json", type=Path, default=RESULTS, help="the file of results")
+    parser.add_argument("--all", action="store_true", help="prints all figures of all parts as Markdown, and changes no file")
     options = parser.parse_args()
     path = options.json
     if not path.is_file():
         parser.error(f"there is no {path}; bench/run.py writes it")
     results = json.loads(path.read_text())
-    blocks = ["<!-- bench/report.py writes this section. -->"]
-    blocks += [block for title, part in results.items() for block in section(title, part)]
-    before, rest = PAGE.read_text().split(HEADING)
-    PAGE.write_text(before + HEADING + "\n" + "\n\n".join(blocks) + "\n" + rest[rest.index(NEXT_HEADING):])
+    if options.all:
+        for title, part in results.items():
+            print(f"## {title}", f"{part['conditions']}.", details(part["rows"]), "", sep="\n\n", end="")
+        return
+    if missing := [title for title in GENERATED.findall(PAGE.read_text()) if title not in results]:
+        parser.error(f"{path} lacks the parts {', '.join(missing)}; --all prints those that it has")
+    pages = {README: filled(README, lambda _: headline(results)), PAGE: filled(PAGE, lambda title: section(title, results[title]))}
+    for page, text in pages.items():
+        page.write_text(text)
 
 
 if __name__ == "__main__":

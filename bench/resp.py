@@ -83,7 +83,7 @@ def redis_benchmark(cluster, command, load, seconds):
 
 
 def idle(cluster, count):
-    """How much node 0 grows by connections that have each sent one PING."""
+    """How much node 0 grows by connections that have each sent one PING, without the kernel's memory for sockets."""
     def ping(connection):
         connection.sendall(b"*1\r\n$4\r\nPING\r\n")
         if (reply := connection.recv(200)) != b"+PONG\r\n":
