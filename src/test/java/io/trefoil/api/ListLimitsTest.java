@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The table of limits in docs/reference/http.md. Where a text is malformed behind the limit, the
+/// The table of limits in docs/reference/limits.md. Where a text is malformed behind the limit, the
 /// error shows that the rest was not read.
 @QuarkusTest
 @TestProfile(FakeNode.class)
