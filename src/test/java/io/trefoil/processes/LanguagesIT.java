@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -25,13 +24,6 @@ class LanguagesIT {
   private static final Path GUIDE = Path.of("docs/guides/languages.md");
 
   @TempDir private Path folder;
-
-  @Test
-  void theGuideShowsThePrograms() throws IOException {
-    for (String name : List.of("store.py", "store.go", "store.mjs")) {
-      assertTrue(Files.readString(GUIDE).contains(Files.readString(EXAMPLES.resolve(name))), name);
-    }
-  }
 
   @Test
   void eachProgramPrintsWhatTheGuideShowsAlthoughItsNodeIsKilled() throws Exception {

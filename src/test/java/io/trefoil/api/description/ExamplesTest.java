@@ -176,9 +176,9 @@ class ExamplesTest {
     return run(java, "-cp", System.getProperty("java.class.path"), source.toString());
   }
 
-  /// The program of docs/reference/http.md that begins like this.
+  /// The program of docs/guides/languages.md that begins like this.
   private static String program(String fence, String begin) throws IOException {
-    String document = Files.readString(Path.of("docs/reference/http.md"));
+    String document = Files.readString(Path.of("docs/guides/languages.md"));
     int start = document.indexOf(fence + "\n" + begin) + fence.length() + 1;
     assertTrue(start > fence.length(), () -> "a program that begins with " + begin);
     return document.substring(start, document.indexOf("```", start));

@@ -9,7 +9,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/// The client of docs/reference/http.md for Quarkus.
+/// The client of docs/guides/languages.md for Quarkus.
 @Path("/v1/kv")
 interface StoreClientExample {
 
