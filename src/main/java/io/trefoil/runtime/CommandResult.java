@@ -34,4 +34,22 @@ public record CommandResult(Kind kind, String reason) {
   static CommandResult refused(String reason) {
     return new CommandResult(Kind.REFUSED, reason);
   }
+
+  /// The kind, as the timeline names it.
+  String outcome() {
+    return switch (kind) {
+      case DONE -> "done";
+      case REFUSED -> "refused";
+      case UNANSWERED -> "unknown";
+    };
+  }
+
+  /// The end of a sentence that begins with the command.
+  String wording() {
+    return switch (kind) {
+      case DONE -> " was accepted.";
+      case REFUSED -> " was refused: " + reason + ".";
+      case UNANSWERED -> " has an unknown outcome: " + reason + ".";
+    };
+  }
 }

@@ -3,6 +3,7 @@ package io.trefoil.runtime;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.RestoreState;
+import io.trefoil.runtime.report.TrafficMeter;
 import io.trefoil.runtime.view.Readiness;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;

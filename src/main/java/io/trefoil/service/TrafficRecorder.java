@@ -8,7 +8,7 @@ import io.trefoil.core.model.report.NodeTraffic.Usage;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.TrafficMeter;
+import io.trefoil.runtime.report.TrafficMeter;
 import io.trefoil.service.problem.OutcomeProblems;
 import io.trefoil.service.problem.ProblemException;
 import java.util.Collection;

@@ -139,7 +139,7 @@ class PackageRulesTest {
   void onlyTheServiceAsksTheNodeForKeys() {
     String ways =
         "io\\.trefoil\\.runtime\\.(NodeFacade\\.(execute|keys|count|ingest|explain|watch|unwatch)"
-            + "|NodeCall|OperationCall).*";
+            + "|NodeCall|OperationCall|CallHandler|RunningNode).*";
     noClasses()
         .that()
         .resideOutsideOfPackages(within("service"), "io.trefoil.runtime", within("runtime.host"))

@@ -3,21 +3,27 @@ package io.trefoil.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.opentelemetry.context.Context;
 import io.trefoil.WaitLimit;
+import io.trefoil.core.machine.Notice;
+import io.trefoil.core.machine.Now;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ListedKey;
+import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
 import io.trefoil.runtime.view.KeysView;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +51,7 @@ class NodeFacadeTest {
   /// The keys are read in groups, one after the other.
   @Test
   void allReadsOfAPageShareItsTimeout() {
-    vertx.eventBus().<NodeCall>localConsumer(NODE, this::answer);
+    listDisputedKeys(40);
 
     KeysView page =
         facade
@@ -61,7 +67,7 @@ class NodeFacadeTest {
   /// All reads together would take 12 s, as when very many values have expired.
   @Test
   void aPageEndsEarlyIfManyKeysMustBeRead() {
-    vertx.eventBus().<NodeCall>localConsumer(NODE, this::answer);
+    listDisputedKeys(10_000);
 
     KeysView page =
         facade
@@ -121,19 +127,46 @@ class NodeFacadeTest {
     return facade.execute(request, Source.HOST).await().atMost(WaitLimit.MAX_WAIT);
   }
 
-  private void answer(Message<NodeCall> call) {
-    switch (call.body()) {
-      case NodeCall.ListKeys(var list) ->
-          call.reply(
-              new KeysView(1, Optional.empty(), disputed(list.most()), Optional.empty()),
-              ReferenceCodec.options());
-      case NodeCall.ExecuteAll(List<Request> reads, _, _) -> {
-        timeouts.add(reads.getFirst().timeoutMillis());
-        Outcome[] absent =
-            reads.stream().map(_ -> new Outcome.Found(Optional.empty())).toArray(Outcome[]::new);
-        vertx.setTimer(READ_MILLIS, _ -> call.reply(absent, ReferenceCodec.options()));
-      }
-      default -> call.fail(0, "not scripted: " + call.body());
+  /// The first call is the listing, and gets that many disputed keys. The later ones read them.
+  private void listDisputedKeys(int count) {
+    var page = new KeysView(1, Optional.empty(), disputed(count), Optional.empty());
+    var reads = new CallHandler(vertx, null, null, new EmptyNode(), null, null, null, null, null);
+    MessageConsumer<NodeCall<Object>> calls = vertx.eventBus().localConsumer(NODE);
+    var isListed = new AtomicBoolean();
+    calls.handler(
+        call -> {
+          if (isListed.getAndSet(true)) {
+            reads.handle(call);
+          } else {
+            call.reply(page, ReferenceCodec.options());
+          }
+        });
+  }
+
+  /// Finds no key, after [#READ_MILLIS].
+  private final class EmptyNode implements RunningNode {
+    @Override
+    public void executeAll(
+        List<Request> reads, Source source, Context parent, Consumer<Outcome[]> client) {
+      timeouts.add(reads.getFirst().timeoutMillis());
+      Outcome[] absent =
+          reads.stream().map(_ -> new Outcome.Found(Optional.empty())).toArray(Outcome[]::new);
+      vertx.setTimer(READ_MILLIS, _ -> client.accept(absent));
+    }
+
+    @Override
+    public void execute(ClientRequest request, Consumer<Outcome> client) {
+      throw new AssertionError("not scripted: " + request);
+    }
+
+    @Override
+    public void deliver(Notice notice) {
+      throw new AssertionError("not scripted: " + notice);
+    }
+
+    @Override
+    public Now now() {
+      throw new AssertionError("not scripted");
     }
   }
 

@@ -137,7 +137,7 @@ public final class TestCluster implements AutoCloseable {
   /// @return whether it leaves for good
   boolean announceDeparture(String name) {
     var options = ReferenceCodec.options(WaitLimit.MAX_WAIT.toMillis());
-    var call = new NodeCall.AnnounceDeparture();
+    var call = NodeCall.ANNOUNCE_DEPARTURE;
     return wait(vertx.eventBus().<Boolean>request(address(name), call, options)).body();
   }
 

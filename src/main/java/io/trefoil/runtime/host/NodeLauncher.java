@@ -230,7 +230,7 @@ public class NodeLauncher {
           await(
               vertx
                   .eventBus()
-                  .request(NodeFacade.ADDRESS, new NodeCall.AnnounceDeparture(), ANSWER_OPTIONS));
+                  .request(NodeFacade.ADDRESS, NodeCall.ANNOUNCE_DEPARTURE, ANSWER_OPTIONS));
           Thread.sleep(settings.shutdownDelay());
           await(stopNode());
           Thread.sleep(FLUSH_MILLIS);

@@ -8,6 +8,7 @@ import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Node;
 import io.trefoil.core.ring.Quorum;
+import io.trefoil.runtime.BackupWatch;
 import io.trefoil.runtime.NodeStatus;
 import io.trefoil.runtime.observe.NodeMetrics;
 import io.trefoil.runtime.report.ClusterReports;

@@ -21,8 +21,6 @@ import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.Source;
-import io.trefoil.runtime.CommandResult;
-import io.trefoil.runtime.TrafficMeter;
 import io.trefoil.runtime.observe.BlockedPeerReporter;
 import io.trefoil.runtime.observe.NodeListener;
 import io.trefoil.runtime.observe.NodeMetrics;
@@ -178,8 +176,11 @@ public final class ClusterReports implements NodeListener {
   }
 
   /// Notes an admin command that was given at this node.
-  public void adminCommand(AdminCommand command, CommandResult result) {
-    own.adminCommand(command, result);
+  ///
+  /// @param outcome `done`, `refused` or `unknown`
+  /// @param end ends the sentence that begins with the command
+  public void adminCommand(AdminCommand command, String outcome, String end) {
+    own.adminCommand(command, outcome, end);
   }
 
   /// Notes a bulk operation that a client of this node has begun.

@@ -3,7 +3,6 @@ package io.trefoil.runtime.report;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.model.report.TimelineEntry;
 import io.trefoil.core.model.report.TimelineEntry.Severity;
-import io.trefoil.runtime.CommandResult;
 import io.trefoil.runtime.view.AdminCommand;
 import io.trefoil.runtime.view.BulkOperation;
 import io.trefoil.runtime.view.Release;
@@ -102,23 +101,11 @@ final class NodeChronicle {
     }
   }
 
-  void adminCommand(AdminCommand command, CommandResult result) {
-    String outcome =
-        switch (result.kind()) {
-          case DONE -> "done";
-          case REFUSED -> "refused";
-          case UNANSWERED -> "unknown";
-        };
-    String end =
-        switch (result.kind()) {
-          case DONE -> " was accepted.";
-          case REFUSED -> " was refused: " + result.reason() + ".";
-          case UNANSWERED -> " has an unknown outcome: " + result.reason() + ".";
-        };
+  void adminCommand(AdminCommand command, String outcome, String end) {
     var fields =
         new HashMap<>(Map.of("command", command.name(), "by", command.by(), "outcome", outcome));
     command.member().ifPresent(member -> fields.put("member", member));
-    Severity severity = result.kind() == CommandResult.Kind.DONE ? Severity.INFO : Severity.WARNING;
+    Severity severity = outcome.equals("done") ? Severity.INFO : Severity.WARNING;
     timeline.accept(
         new TimelineEntry(
             millis.getAsLong(),

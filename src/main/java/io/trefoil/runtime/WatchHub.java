@@ -1,11 +1,10 @@
-package io.trefoil.runtime.host;
+package io.trefoil.runtime;
 
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.WatchEvent;
-import io.trefoil.runtime.NodeCall;
 import io.trefoil.runtime.observe.NodeListener;
 import io.vertx.core.Context;
 import java.util.ArrayList;
@@ -14,35 +13,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /// Passes the node's events to its watchers, each on the event loop of its connection.
 ///
 /// Used on the node's event loop.
-final class WatchHub implements NodeListener {
+public final class WatchHub implements NodeListener {
+
+  private record Watcher(Context context, Consumer<WatchEvent> events) {}
 
   private final Consumer<Notice> node;
 
-  private final Map<Long, NodeCall.Watch> watchers = new HashMap<>();
+  private final Map<Long, Watcher> watchers = new HashMap<>();
 
   private long last;
 
   /// A hub without watchers.
   ///
   /// @param node takes the commands
-  WatchHub(Consumer<Notice> node) {
+  public WatchHub(Consumer<Notice> node) {
     this.node = node;
   }
 
   /// Begins to tell a watcher.
   ///
-  /// @return its number
-  long add(NodeCall.Watch watch) {
+  /// @param command makes the command, given the watch's number
+  /// @param context where the watcher is called
+  /// @return the watch's number
+  long add(LongFunction<Command.Watch> command, Context context, Consumer<WatchEvent> watcher) {
     long number = ++last;
-    watchers.put(number, watch);
-    node.accept(
-        new Notice.Commanded(
-            new Command.Watch(
-                number, watch.keys(), watch.position(), watch.values(), watch.timeoutMillis())));
+    watchers.put(number, new Watcher(context, watcher));
+    node.accept(new Notice.Commanded(command.apply(number)));
     return number;
   }
 
@@ -54,7 +55,7 @@ final class WatchHub implements NodeListener {
   }
 
   /// Tells all watchers that this node stops.
-  void close() {
+  public void close() {
     if (!watchers.isEmpty()) {
       announced(
           new Event.OfWatch(
@@ -76,9 +77,9 @@ final class WatchHub implements NodeListener {
   private void tell(List<Long> numbers, WatchEvent event) {
     Map<Context, List<Consumer<WatchEvent>>> byContext = new LinkedHashMap<>();
     for (long number : numbers) {
-      NodeCall.Watch watch = watchers.get(number);
-      if (watch != null) {
-        byContext.computeIfAbsent(watch.context(), _ -> new ArrayList<>()).add(watch.watcher());
+      Watcher watcher = watchers.get(number);
+      if (watcher != null) {
+        byContext.computeIfAbsent(watcher.context(), _ -> new ArrayList<>()).add(watcher.events());
       }
     }
     byContext.forEach(

@@ -1,4 +1,4 @@
-package io.trefoil.runtime;
+package io.trefoil.runtime.report;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.trefoil.core.model.report.NodeTraffic;
@@ -18,7 +18,7 @@ import org.apache.datasketches.frequencies.ErrorType;
 import org.apache.datasketches.frequencies.FrequentItemsSketch;
 
 /// Finds the busiest keys and clients of this node in the last minute, and keeps its latest slow
-/// and refused requests (decision 0101). Thread-safe.
+/// and refused requests. Thread-safe.
 ///
 /// The minute consists of six slots, and the oldest is dropped when a new one begins. Each slot has
 /// a frequent-items sketch of the keys and of the clients for each measure, so the memory is fixed.
@@ -101,7 +101,7 @@ public final class TrafficMeter {
   }
 
   /// @param nanos monotonic time
-  TrafficMeter(LongSupplier nanos) {
+  public TrafficMeter(LongSupplier nanos) {
     this.nanos = nanos;
     this.sampling = new Sampling(1, nanos.getAsLong());
   }

@@ -1,4 +1,4 @@
-package io.trefoil.runtime.host;
+package io.trefoil.runtime;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// Reads [HiddenKeys#LAST_BACKUP], for the view of the cluster and for a metric. While the key has
 /// no quorum, what was read last counts. Used on the node's event loop.
-final class BackupWatch {
+public final class BackupWatch {
 
   /// Short, because the view of the cluster waits for the read.
   private static final long READ_MILLIS = 500;
@@ -27,11 +27,11 @@ final class BackupWatch {
   private static final long NONE = 0;
 
   private final Node node;
-  private final NodeHost host;
+  private final RunningNode host;
   private final List<Runnable> waiting = new ArrayList<>();
   private volatile long finishedMillis = UNKNOWN;
 
-  BackupWatch(Node node, NodeHost host, MeterRegistry meters) {
+  public BackupWatch(Node node, RunningNode host, MeterRegistry meters) {
     this.node = node;
     this.host = host;
     Gauge.builder("trefoil.last.backup.seconds", () -> Math.max(NONE, finishedMillis) / 1_000)
@@ -40,7 +40,7 @@ final class BackupWatch {
   }
 
   /// Reads the key if the cluster serves keys, and then runs `then`.
-  void refresh(Runnable then) {
+  public void refresh(Runnable then) {
     if (!node.mayVote() || node.map().orElseThrow().restoreState().isClosed()) {
       then.run();
       return;

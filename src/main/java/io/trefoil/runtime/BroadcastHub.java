@@ -1,12 +1,10 @@
-package io.trefoil.runtime.host;
+package io.trefoil.runtime;
 
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.BroadcastResult;
-import io.trefoil.runtime.NodeFacade;
-import io.trefoil.runtime.ReferenceCodec;
 import io.trefoil.runtime.observe.NodeListener;
 import io.vertx.core.Context;
 import java.util.Collections;
@@ -16,7 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Connects the node's broadcasts with the event bus. Used on the node's event loop.
-final class BroadcastHub implements NodeListener {
+public final class BroadcastHub implements NodeListener {
 
   /// The answer of a process in which nobody listens.
   private static final Value NO_ANSWER = Value.of(new byte[0]);
@@ -29,7 +27,7 @@ final class BroadcastHub implements NodeListener {
 
   /// @param nodeAddress the event-bus address of the node
   /// @param node takes the commands
-  BroadcastHub(Context loop, String nodeAddress, Consumer<Notice> node) {
+  public BroadcastHub(Context loop, String nodeAddress, Consumer<Notice> node) {
     this.loop = loop;
     this.address = nodeAddress + NodeFacade.BROADCASTS;
     this.node = node;

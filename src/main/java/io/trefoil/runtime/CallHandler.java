@@ -1,6 +1,5 @@
-package io.trefoil.runtime.host;
+package io.trefoil.runtime;
 
-import io.opentelemetry.context.Context;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Now;
@@ -20,9 +19,7 @@ import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
-import io.trefoil.runtime.CommandTracker;
-import io.trefoil.runtime.NodeCall;
-import io.trefoil.runtime.ReferenceCodec;
+import io.trefoil.runtime.NodeCall.Reply;
 import io.trefoil.runtime.report.ClusterReports;
 import io.trefoil.runtime.view.ClusterView;
 import io.trefoil.runtime.view.ClusterViewBuilder;
@@ -43,13 +40,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/// Answers the facade's [NodeCall]s, on the node's event loop.
-final class CallHandler {
+/// Runs [NodeCall]s on the node's event loop, and holds what they work with. Only that loop may use
+/// it.
+public final class CallHandler {
 
   private static final Logger LOG = Logger.getLogger(CallHandler.class);
 
   /// How long a node announces to be away when it stops; after that its peers consider it dead.
-  static final Duration AWAY = Duration.ofSeconds(60);
+  private static final Duration AWAY = Duration.ofSeconds(60);
 
   /// How long a view waits for the steward's data; after that it is made without them.
   private static final long SURVEY_MILLIS = 300;
@@ -57,19 +55,19 @@ final class CallHandler {
   private final Vertx vertx;
   private final NodeSettings settings;
   private final Node node;
-  private final NodeHost host;
-  private final CommandTracker commands;
-  private final WatchHub watches;
-  private final BroadcastHub broadcasts;
-  private final ClusterReports reports;
   private final BackupWatch backups;
+  final RunningNode host;
+  final CommandTracker commands;
+  final WatchHub watches;
+  final BroadcastHub broadcasts;
+  final ClusterReports reports;
 
   /// The calls that wait for a description of the cluster. All get the same one, which is made
   /// after the last call arrived.
-  private final List<Consumer<Object>> viewers = new ArrayList<>();
+  private final List<Consumer<ClusterView>> viewers = new ArrayList<>();
 
   /// The same for the ring.
-  private final List<Consumer<Object>> ringViewers = new ArrayList<>();
+  private final List<Consumer<RingView>> ringViewers = new ArrayList<>();
 
   private RingView ring = RingView.NONE;
 
@@ -79,12 +77,11 @@ final class CallHandler {
   private boolean departed;
 
   /// A handler for one node.
-
-  CallHandler(
+  public CallHandler(
       Vertx vertx,
       NodeSettings settings,
       Node node,
-      NodeHost host,
+      RunningNode host,
       CommandTracker commands,
       WatchHub watches,
       BroadcastHub broadcasts,
@@ -101,8 +98,24 @@ final class CallHandler {
     this.commands = commands;
   }
 
+  /// Runs one call.
+  public <T> void handle(Message<NodeCall<T>> call) {
+    call.body().run(this, new Reply<>(call));
+  }
+
+  void gatherReports(Consumer<Boolean> answer) {
+    backups.refresh(() -> reports.gather(() -> answer.accept(true)));
+  }
+
+  void describeCluster(Consumer<ClusterView> answer) {
+    viewers.add(answer);
+    if (viewers.size() == 1) {
+      survey(-1, this::tellViewers);
+    }
+  }
+
   private void tellViewers(Optional<Event.Surveyed> surveyed) {
-    List<Consumer<Object>> waiting = List.copyOf(viewers);
+    var waiting = List.copyOf(viewers);
     viewers.clear();
     ClusterView view = cluster(surveyed);
     waiting.forEach(viewer -> viewer.accept(view));
@@ -111,7 +124,7 @@ final class CallHandler {
   /// Describes the ring with the condition of each partition. Only the council knows these
   /// conditions, so the steward is surveyed, unless its last summary says that all partitions are
   /// fully replicated.
-  private void describeRing(Consumer<Object> answer) {
+  void describeRing(Consumer<RingView> answer) {
     ringViewers.add(answer);
     var summary = node.maps().summary();
     if (node.map().filter(map -> !summary.isStableIn(map.epoch())).isEmpty()) {
@@ -126,7 +139,7 @@ final class CallHandler {
   }
 
   private void tellRingViewers(List<PartitionCondition> reported) {
-    List<Consumer<Object>> waiting = List.copyOf(ringViewers);
+    var waiting = List.copyOf(ringViewers);
     ringViewers.clear();
     RingView view =
         node.map()
@@ -144,6 +157,10 @@ final class CallHandler {
     return ring;
   }
 
+  void describeRoutes(Consumer<RoutesView> answer) {
+    answer.accept(node.map().map(this::routesOf).orElse(RoutesView.NONE));
+  }
+
   private RoutesView routesOf(ClusterMap map) {
     List<Claim> live =
         map.members().stream()
@@ -159,50 +176,11 @@ final class CallHandler {
     return routes.getValue();
   }
 
-  /// Handles one call and replies to it.
-  void handle(Message<NodeCall> call) {
-    Consumer<Object> answer = reply -> call.reply(reply, ReferenceCodec.options());
-    switch (call.body()) {
-      case NodeCall.GatherReports() ->
-          backups.refresh(() -> reports.gather(() -> answer.accept(true)));
-      case NodeCall.DescribeCluster() -> {
-        viewers.add(answer);
-        if (viewers.size() == 1) {
-          survey(-1, this::tellViewers);
-        }
-      }
-      case NodeCall.DescribeRing() -> describeRing(answer);
-      case NodeCall.DescribeRoutes() ->
-          answer.accept(node.map().map(this::routesOf).orElse(RoutesView.NONE));
-      case NodeCall.DescribeStats() -> reports.stats(answer);
-      case NodeCall.DescribeTimeline(long after) -> reports.timeline(after, answer);
-      case NodeCall.NoteAdminCommand(var command, var result) ->
-          reports.adminCommand(command, result);
-      case NodeCall.DescribeTraffic() -> reports.traffic(answer);
-      case NodeCall.NoteBulkOperation(var operation) -> reports.bulkOperation(operation);
-      case NodeCall.ExplainKey(Key key) -> explain(key, answer);
-      case NodeCall.Query(var request) -> host.query(request, answer::accept);
-      case NodeCall.ListKeys(ListRequest request) -> list(request, answer);
-      case NodeCall.ExecuteAll(List<Request> requests, var source, Context parent) ->
-          host.executeAll(requests, source, parent, answer::accept);
-      case NodeCall.Broadcast(var request) -> broadcasts.send(request, answer);
-      case NodeCall.Watch watch -> answer.accept(watches.add(watch));
-      case NodeCall.Unwatch(long number) -> {
-        watches.remove(number);
-        answer.accept(number);
-      }
-      case NodeCall.PreviewChange(Change change) -> preview(change, call);
-      case NodeCall.RunCommand(var command, long millis) ->
-          commands.run(command, millis, answer::accept);
-      case NodeCall.AnnounceDeparture() -> answer.accept(announceDeparture());
-    }
-  }
-
   /// Tells the other nodes that this node stops, if it has not done so already. A node that was
   /// decommissioned and holds nothing that is needed leaves for good, any other for a while.
   ///
   /// @return whether it leaves for good
-  boolean announceDeparture() {
+  public boolean announceDeparture() {
     boolean forGood = node.map().filter(this::isDecommissioned).isPresent();
     if (!departed) {
       departed = true;
@@ -259,7 +237,7 @@ final class CallHandler {
             });
   }
 
-  private void explain(Key key, Consumer<Object> answer) {
+  void explain(Key key, Consumer<KeyView> answer) {
     int partition = node.map().map(map -> map.partitions().of(key)).orElse(-1);
     survey(
         partition,
@@ -276,13 +254,13 @@ final class CallHandler {
                             surveyed.map(Event.Surveyed::complete)))));
   }
 
-  private void list(ListRequest request, Consumer<Object> answer) {
+  void list(ListRequest request, Consumer<KeysView> answer) {
     int partitions = node.map().map(map -> map.partitions().count()).orElse(0);
     if (request.scope() instanceof KeyScope.OfPartition(int partition) && partition >= partitions) {
       answer.accept(KeysView.failed(partitions, Outcome.Reason.NotReady.NO_MAP));
       return;
     }
-    host.query(request, outcome -> answer.accept(keysOf(partitions, outcome)));
+    host.execute(request, outcome -> answer.accept(keysOf(partitions, outcome)));
   }
 
   private static KeysView keysOf(int partitions, Outcome outcome) {
@@ -296,7 +274,7 @@ final class CallHandler {
   }
 
   /// Computes two rings, which takes too long for the event loop.
-  private void preview(Change change, Message<NodeCall> call) {
+  void preview(Change change, Reply<PreviewView> reply) {
     survey(
         -1,
         surveyed -> {
@@ -304,11 +282,11 @@ final class CallHandler {
           List<NodeUsage> nodeUsages = surveyed.map(Event.Surveyed::nodeUsages).orElse(List.of());
           vertx
               .executeBlocking(() -> previewOf(map, change, nodeUsages), false)
-              .onSuccess(view -> call.reply(view, ReferenceCodec.options()))
+              .onSuccess(reply::accept)
               .onFailure(
                   failure -> {
                     LOG.errorf(failure, "The preview of %s failed", change);
-                    call.fail(0, failure.toString());
+                    reply.request().fail(0, failure.toString());
                   });
         });
   }

@@ -1,4 +1,4 @@
-package io.trefoil.runtime;
+package io.trefoil.runtime.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
