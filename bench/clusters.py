@@ -177,7 +177,7 @@ class Trefoil(Cluster):
     def run(self, command, *arguments):
         """Runs the command line against this cluster, and returns the seconds that it took."""
         began = time.monotonic()
-        subprocess.run([*self.launcher(), command, "--endpoints", self.endpoints(), *arguments],
+        subprocess.run([*self.launcher(), command, "--endpoint", self.endpoints(), *arguments],
                        stdout=subprocess.DEVNULL, check=True)
         return time.monotonic() - began
 

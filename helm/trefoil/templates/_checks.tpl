@@ -95,9 +95,6 @@
 {{- include "trefoil.backupChecks" . -}}
 {{- $existing := include "trefoil.existing" . | fromJson -}}
 {{- if $existing -}}
-{{- if ne (get $existing.metadata.labels "app.kubernetes.io/name") .Chart.Name -}}
-{{- fail (printf "An earlier chart has installed this release under the alias %s, but called its pods trefoil. Remove the alias to keep the pods and their data." .Chart.Name) -}}
-{{- end -}}
 {{- include "trefoil.volumeChecks" (dict "root" . "existing" $existing) -}}
 {{- $called := $existing.metadata.name -}}
 {{- if ne $called (include "trefoil.name" .) -}}
@@ -143,7 +140,7 @@
 
 {{- define "trefoil.backupChecks" -}}
 {{- $backup := .Values.backup -}}
-{{- $from := include "trefoil.restoreFrom" . -}}
+{{- $from := .Values.restore.from -}}
 {{- if and $backup.enabled (not $backup.to) (not $backup.existingClaim) -}}
 {{- fail (printf "backup.enabled is true, but the backups have no place, and the chart makes no claim for them. If this release already has backups, set backup.existingClaim=%s-backups: that claim is kept. Otherwise set backup.to=s3://BUCKET/PATH (docs/operations/kubernetes.md, \"Scheduled backups\")." (include "trefoil.name" .)) -}}
 {{- end -}}
@@ -173,8 +170,7 @@ it is, because changed values may give it another name. */}}
 {{- if .Release.IsUpgrade -}}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
 {{- $labels := .metadata.labels | default dict -}}
-{{- $isOfChart := or (eq (get $labels "app.kubernetes.io/name") $.Chart.Name) (eq (get $labels "helm.sh/chart") (print $.Chart.Name "-0.1.0")) -}}
-{{- if and (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) $isOfChart -}}
+{{- if and (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) (eq (get $labels "app.kubernetes.io/name") $.Chart.Name) -}}
 {{- $found = . -}}
 {{- end -}}
 {{- end -}}

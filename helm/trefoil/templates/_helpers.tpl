@@ -108,7 +108,7 @@ client can send a key to its best one. The second keeps its address when the pod
 {{/* Labels and annotations of any pod: dict "root" $ "component" "backup", and perhaps more "annotations". */}}
 {{- define "trefoil.podMetadata" -}}
 {{- $values := .root.Values -}}
-{{- $jobs := ternary (dict) ($values.jobs | default dict) (eq .component "node") -}}
+{{- $jobs := ternary (dict) $values.jobs (eq .component "node") -}}
 {{- $own := set (include "trefoil.selector" .root | fromYaml) "app.kubernetes.io/component" .component -}}
 labels: {{- merge $own ($jobs.podLabels | default dict) $values.podLabels $values.commonLabels | toYaml | nindent 2 }}
 {{- with merge (dict) (.annotations | default dict) ($jobs.podAnnotations | default dict) $values.podAnnotations }}
@@ -193,7 +193,7 @@ imagePullPolicy: {{ $values.image.pullPolicy }}
 command: {{- toJson .command | nindent 2 }}
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext: {{- toYaml $values.securityContext | nindent 2 }}
-resources: {{- merge (dig "resources" dict ($values.jobs | default dict) | deepCopy) (omit $values.resources "claims") | toYaml | nindent 2 }}
+resources: {{- merge (dig "resources" dict $values.jobs | deepCopy) (omit $values.resources "claims") | toYaml | nindent 2 }}
 {{- end -}}
 
 {{/* The same for a command that uses the cluster. Its own volumes follow. */}}
@@ -212,11 +212,6 @@ volumeMounts:
 {{- with .Values.backup -}}
 {{- if and (or .to .existingClaim) (ne (toString .enabled) "false") -}}true{{- end -}}
 {{- end -}}
-{{- end -}}
-
-{{/* restore.from. An upgrade with --reuse-values from an earlier chart has no `restore` at all. */}}
-{{- define "trefoil.restoreFrom" -}}
-{{- get (.Values.restore | default dict) "from" -}}
 {{- end -}}
 
 {{/* The pod of a backup or restore: dict "root" $ "name" "backup" "command" (list ...) "target" "s3://...". Any other

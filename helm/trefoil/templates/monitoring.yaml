@@ -29,8 +29,7 @@ spec:
   groups:
     - name: {{ $name | quote }}
       rules:
-        {{- /* With --reuse-values from an earlier chart, this value is missing and the backups are daily. */}}
-        {{- $hours := $.Values.backup.alertAfterHours | default 26 }}
+        {{- $hours := $.Values.backup.alertAfterHours }}
         {{- if not (include "trefoil.hasBackups" $) }}{{ $hours = "Inf" }}{{ end }}
         {{- $text := $.Files.Get "rules/alerts.yaml" | replace "@JOB@" (printf "%s-peers" $name) | replace "@NAME@" $name | replace "@REPLICAS@" (toString $.Values.replicas) | replace "@NAMESPACE@" $.Release.Namespace | replace "@BACKUP_HOURS@" (toString $hours) | replace "@RUNBOOKS@" .runbookBase }}
         {{- $text | nindent 8 }}

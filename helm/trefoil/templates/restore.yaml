@@ -1,5 +1,5 @@
 {{- $name := include "trefoil.name" . -}}
-{{- $from := include "trefoil.restoreFrom" . -}}
+{{- $from := .Values.restore.from -}}
 # Variables that the nodes use only when they found the cluster. They are not in the pods' template, so that removing
 # restore.from restarts no pod.
 apiVersion: v1

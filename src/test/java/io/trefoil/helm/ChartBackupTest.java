@@ -48,7 +48,6 @@ class ChartBackupTest {
         Chart.of(
             """
             backup: {enabled: true, keep: 7, keepDays: null, size: 20Gi, existingClaim: old}
-            restore: null
             """);
     assertEquals(
         List.of("trefoil", "backup", "/backups", "--keep", "7"),

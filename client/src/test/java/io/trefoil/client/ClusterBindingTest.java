@@ -127,16 +127,6 @@ class ClusterBindingTest extends StandIns {
   }
 
   @Test
-  void theIdOfOlderNodesIsTakenFromTheirRoutes() {
-    StandIn old = node(Reply.done("old"));
-    old.routes = "{\"cluster\":\"A\"}";
-
-    read(open(builder(old).routing(false)));
-
-    assertEquals(List.of("A"), old.headers("Trefoil-Cluster"));
-  }
-
-  @Test
   void ifOnlyStrangersAnswerTheErrorNamesBothIdsAndWhatToDo() {
     Trefoil store = withoutRetries(DEAD, first);
     read(store);

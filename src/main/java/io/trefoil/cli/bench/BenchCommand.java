@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
             + " late.",
     footer = {
       "  trefoil bench",
-      "  trefoil bench --endpoints localhost:8080,localhost:8081 --clients 16,64 --mix 50",
+      "  trefoil bench --endpoint localhost:8080,localhost:8081 --clients 16,64 --mix 50",
       "  trefoil bench --clients 64 --histogram --json",
       "  trefoil bench --fill --keys 100000 --clients 32",
       "  trefoil bench --rate 1000 --seconds 60"

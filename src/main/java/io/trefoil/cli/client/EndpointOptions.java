@@ -45,7 +45,7 @@ public final class EndpointOptions {
   private static final int MARGIN_SECONDS = 8;
 
   @Option(
-      names = {"-e", "--endpoint", "--endpoints"},
+      names = {"-e", "--endpoint"},
       split = ",",
       paramLabel = "URL",
       description =

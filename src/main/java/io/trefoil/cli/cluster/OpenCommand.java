@@ -2,11 +2,8 @@ package io.trefoil.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
-import io.trefoil.cli.console.CommandFailedException;
-import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.core.model.RestoreState;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,16 +39,7 @@ public final class OpenCommand extends ResultCommand {
   protected void run() {
     ObjectNode body = document();
     Optional.ofNullable(replaces).ifPresent(id -> body.put("replaces", id));
-    try {
-      nodes.send(HttpCall.post(PATH, body.toString()));
-    } catch (CommandFailedException e) {
-      throw e.json().path("problem").asText().equals("no-such-path")
-          ? new CommandFailedException(
-              ExitCode.REFUSED,
-              "this command needs cluster version %d, but the node runs an earlier release. Nothing was done."
-                  .formatted(RestoreState.VERSION))
-          : e;
-    }
+    nodes.send(HttpCall.post(PATH, body.toString()));
     printResult(
         body.put("outcome", "done"),
         "the cluster is open" + (replaces == null ? "" : ", in place of cluster " + replaces));

@@ -150,7 +150,7 @@ public final class SettingsReader {
     return Duration.ofNanos(Now.longestElsewhere(2 * repeated.toNanos()));
   }
 
-  /// Where clients reach this node, as for `--endpoints`; empty text if it serves none.
+  /// Where clients reach this node, as for `--endpoint`; empty text if it serves none.
   private String clientAddress(HttpPort http, String advertised) {
     String host = machine.isLoopback(http.host()) ? http.host() : advertised;
     String scheme = http.hasTls() ? "https://" : "";

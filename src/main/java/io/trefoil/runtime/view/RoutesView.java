@@ -20,7 +20,7 @@ public record RoutesView(String cluster, List<LiveMember> nodes, List<Integer> p
   /// The routes of a node without a map.
   public static final RoutesView NONE = new RoutesView("", List.of(), List.of());
 
-  /// @param address where clients reach it, as for `--endpoints`; empty if it serves none
+  /// @param address where clients reach it, as for `--endpoint`; empty if it serves none
   public record LiveMember(String name, String address) {}
 
   /// Chooses as coordinators usually do: the first live voter that is not deprioritized.

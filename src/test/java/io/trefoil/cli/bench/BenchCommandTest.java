@@ -44,7 +44,7 @@ class BenchCommandTest {
               "--warm-up=0",
               "--clients=4",
               "--keys=10",
-              "--endpoints=" + store.endpoint()),
+              "--endpoint=" + store.endpoint()),
           captured.err());
     }
     JsonNode result = json().path(0);
@@ -60,7 +60,7 @@ class BenchCommandTest {
   @Test
   void everyKeyIsWrittenOnce() throws IOException {
     try (FakeStore store = new FakeStore()) {
-      String endpoint = "--endpoints=" + store.endpoint();
+      String endpoint = "--endpoint=" + store.endpoint();
       assertEquals(0, captured.run("bench", "--json", "--fill", "--keys=50", endpoint));
     }
     JsonNode result = json().path(0);
@@ -72,7 +72,7 @@ class BenchCommandTest {
   void aKeyThatWasNotWrittenIsNoSuccess() throws IOException {
     try (FakeStore store = new FakeStore()) {
       store.next(FakeStore.Reply.problem(503, "quorum-unavailable", "none", "No quorum."));
-      String endpoint = "--endpoints=" + store.endpoint();
+      String endpoint = "--endpoint=" + store.endpoint();
       assertEquals(3, captured.run("bench", "--json", "--fill", "--keys=50", endpoint));
     }
     assertEquals(49, json().path(0).path("writes").path("count").asInt());
@@ -82,7 +82,7 @@ class BenchCommandTest {
   @Test
   void requestsAreSentAtTheGivenRate() throws IOException {
     try (FakeStore store = new FakeStore()) {
-      String endpoint = "--endpoints=" + store.endpoint();
+      String endpoint = "--endpoint=" + store.endpoint();
       assertEquals(
           0,
           captured.run("bench", "--json", "--rate=50", "--seconds=1", "--warm-up=0", endpoint),

@@ -88,8 +88,7 @@ final class ClusterSearch {
 
   private Optional<RequestProblem> search() {
     Map<Node, HttpReply> replies = probeAll(TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS));
-    List<Node> answered = nodes.all.stream().filter(replies::containsKey).toList();
-    List<Node> named = answered.stream().filter(node -> !idOf(replies, node).isEmpty()).toList();
+    List<Node> named = nodes.all.stream().filter(node -> !idOf(replies, node).isEmpty()).toList();
     if (named.stream().map(node -> idOf(replies, node)).distinct().count() > 1) {
       String each =
           named.stream()
@@ -103,16 +102,6 @@ final class ClusterSearch {
     }
     for (Node node : named) {
       binding.learn(idOf(replies, node), ancestors(Objects.requireNonNull(replies.get(node))));
-    }
-    for (Node node : answered) {
-      if (binding.id().isEmpty() && !header(replies, node, Nodes.EPOCH).isEmpty()) {
-        // Nodes of commit 84df5d27 name their cluster only in the routes.
-        ask(node, Routes.REQUEST)
-            .filter(HttpReply::isSuccess)
-            .ifPresent(
-                reply ->
-                    binding.learn(Json.parse(reply.body()).path("cluster").asText(), List.of()));
-      }
     }
     // A node that is not ready may have no cluster yet, so the next request searches again.
     isOver = wasServed || replies.values().stream().anyMatch(reply -> reply.status() < 502);
