@@ -8,18 +8,26 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
+import io.trefoil.core.node.Node;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.operation.Condition;
 import io.trefoil.core.register.protocol.RegisterMessage;
-import io.trefoil.simulation.junit.SimulatedCluster;
-import io.trefoil.simulation.junit.SimulatedTest;
+import io.trefoil.simulation.Cluster;
+import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Observer;
+import io.trefoil.simulation.world.WorldSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One of three nodes returns after it has missed many writes. Both others have them as pending.
 @Tag("simulation")
@@ -28,41 +36,63 @@ class SharedRepairsTest {
 
   private static final int KEYS = 4_000;
 
-  /// It was cut off, and does not know that it lacks something.
-  @SimulatedTest(nodes = 3, seeds = 2)
-  void theTwoVotersThatStayedShareTheRepairs(SimulatedCluster cluster) {
-    Repairers repairers = missWrites(cluster, () -> cluster.split(2));
-    cluster.heal();
-    cluster.awaitStable();
+  /// It was cut off, and does not know that it lacks something. With some other seeds it fetches
+  /// the keys before the repairs begin, and nothing is left to share.
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void theTwoVotersThatStayedShareTheRepairs(long seed) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
+    Repairers repairers =
+        missWrites(cluster, () -> cluster.world.apply(new Fault.Split(List.of(List.of(2)))));
+    cluster.world.apply(new Fault.Heal());
+    awaitStable(cluster);
 
     long twice = repairers.byKey.values().stream().filter(hosts -> hosts.size() > 1).count();
     assertTrue(repairers.byKey.size() > KEYS / 2, repairers.byKey.size() + " keys were repaired");
     assertTrue(twice < KEYS / 5, twice + " keys were repaired by both");
+    cluster.assertClean();
   }
 
   /// Repairs begin when it is alive, but slowly, so its comparisons come first.
-  @SimulatedTest(nodes = 3, seeds = 2)
-  void aRestartedVoterFetchesTheKeysItself(SimulatedCluster cluster) {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aRestartedVoterFetchesTheKeysItself(long seed) {
+    Cluster cluster = Cluster.ready(WorldSettings.of(seed, 3));
     Repairers repairers = missWrites(cluster, () -> cluster.crash(2));
-    cluster.restart(2);
-    cluster.awaitStable();
+    cluster.world.apply(new Fault.Restart(2));
+    awaitStable(cluster);
 
     assertTrue(repairers.byKey.size() < KEYS / 5, repairers.byKey.size() + " keys were repaired");
+    cluster.assertClean();
   }
 
   /// Returns what notes the repairs from then on.
-  private static Repairers missWrites(SimulatedCluster cluster, Runnable loseNode) {
-    cluster.awaitStable();
+  private static Repairers missWrites(Cluster cluster, Runnable loseNode) {
+    awaitStable(cluster);
     loseNode.run();
-    cluster.advance(Duration.ofSeconds(5));
+    cluster.run(Duration.ofSeconds(5));
     for (int i = 0; i < KEYS; i++) {
-      cluster.begin(i % 2, SimulatedCluster.write("k" + i, "v"), _ -> {});
-      cluster.advance(Duration.ofMillis(1));
+      cluster.begin(
+          i % 2, Cluster.put(new Key("k" + i), "v", new Condition.Always()), new ArrayList<>());
+      cluster.run(Duration.ofMillis(1));
     }
-    cluster.advance(Duration.ofSeconds(5));
+    cluster.run(Duration.ofSeconds(5));
     Repairers repairers = new Repairers();
-    cluster.world().observe(repairers);
+    cluster.world.observe(repairers);
     return repairers;
+  }
+
+  /// Waits until all three are members, and know that every key is fully replicated.
+  private static void awaitStable(Cluster cluster) {
+    cluster.await(
+        Duration.ofMinutes(5),
+        "the cluster is stable",
+        () -> IntStream.range(0, 3).mapToObj(cluster::node).allMatch(SharedRepairsTest::isStable));
+  }
+
+  private static boolean isStable(Node node) {
+    return node.map().filter(map -> map.members().size() == 3).isPresent()
+        && node.maps().summary().isStableIn(node.maps().epoch());
   }
 
   /// Notes which nodes begin to repair each key.
