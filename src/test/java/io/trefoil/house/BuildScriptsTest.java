@@ -33,7 +33,8 @@ class BuildScriptsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mvnw", "trefoil", ".ci/run", ".ci/search", ".ci/same-traces"})
+  @ValueSource(
+      strings = {"mvnw", "trefoil", ".ci/run", ".ci/lint", ".ci/search", ".ci/same-traces"})
   void aScriptIsExecutable(String script) {
     assertTrue(Files.isExecutable(Path.of(script)), script);
   }
