@@ -80,7 +80,7 @@
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <!-- @QuarkusTest brings this tag. -->
     <trefoil.quarkus-tag>io.quarkus.test.junit.QuarkusTest</trefoil.quarkus-tag>
-    <!-- The serial collector would stop a node for seconds, and after such a pause it refuses requests (decision 0027). -->
+    <!-- The serial collector would stop a node for seconds, and after such a pause it refuses the requests that have waited. -->
     <trefoil.real-time-flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseG1GC</trefoil.real-time-flags>
     <trefoil.without-jars>false</trefoil.without-jars>
     <!-- Tests with real processes mostly wait, so several classes run at a time. -->
@@ -93,7 +93,7 @@
     <skipTests>false</skipTests>
     <trefoil.skip-projects>${skipTests}</trefoil.skip-projects>
 
-    <!-- What `./mvnw verify` leaves out. The profile `full` resets the following properties (decision 0060). -->
+    <!-- What `./mvnw verify` leaves out, to be quick enough for every commit. The profile `full` resets the following properties. -->
     <trefoil.excluded-tags>slow,external</trefoil.excluded-tags>
     <!-- Tests with another Quarkus profile than FakeNode or RealNode. A tag would not save their time, because Quarkus
          builds the application for a profile as soon as JUnit loads one of its classes. -->
@@ -110,7 +110,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Newer than the platform's, for their security fixes (docs/internals/upgrades.md). The first import wins. -->
+      <!-- Newer than the platform's, for their security fixes. The first import wins. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -287,7 +287,7 @@
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-opentelemetry</artifactId>
       <exclusions>
-        <!-- It would put every method of every protobuf message into the native executable (decision 0041). -->
+        <!-- It would put every method of every protobuf message into the native executable. Vert.x sends the spans. -->
         <exclusion>
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-grpc-common</artifactId>
@@ -309,7 +309,7 @@
       <artifactId>HdrHistogram</artifactId>
       <version>${hdrhistogram.version}</version>
     </dependency>
-    <!-- The busiest keys and clients (decision 0101). -->
+    <!-- Finds the busiest keys and clients in a fixed amount of memory. -->
     <dependency>
       <groupId>org.apache.datasketches</groupId>
       <artifactId>datasketches-java</artifactId>
@@ -339,7 +339,7 @@
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
     </dependency>
-    <!-- Lua 5.1 for scripts: only the C library, without luajava's bridge to Java (decision 0072). -->
+    <!-- Lua 5.1 for scripts: only the C library, without luajava's bridge to Java, because Lua must allocate from our bounded heap. -->
     <dependency>
       <groupId>party.iroiro.luajava</groupId>
       <artifactId>lua51-platform</artifactId>
@@ -351,7 +351,7 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
-    <!-- Backups in S3, over the HTTP client of the JDK. Cloud identities such as IRSA need sts (decision 0103). -->
+    <!-- Backups in S3, over the HTTP client of the JDK. The SDK knows every source of credentials; IRSA needs sts. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
@@ -841,7 +841,7 @@
         </executions>
       </plugin>
 
-      <!-- The libraries are a Maven build of their own, which needs the packaged server (decision 0068). -->
+      <!-- The libraries are a Maven build of their own, which needs the packaged server: the test kit contains it. -->
       <plugin>
         <artifactId>maven-invoker-plugin</artifactId>
         <version>${invoker-plugin.version}</version>
@@ -1108,7 +1108,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- Time is virtual here, so pauses do not matter. The compiler inlines little (decision 0043). -->
+                  <!-- Time is virtual here, so pauses do not matter. Little inlining makes the compiler finish sooner. -->
                   <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
                   <groups>simulation</groups>
                   <excludedGroups>${trefoil.quarkus-tag},${trefoil.excluded-tags}</excludedGroups>
@@ -1129,7 +1129,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw package -Prelease: the archive, and beside it the chart and the libraries (decision 0080). -->
+    <!-- ./mvnw package -Prelease: the archive, and beside it the chart and the libraries. -->
     <profile>
       <id>release</id>
       <properties>
@@ -1313,7 +1313,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The builder's default processor has no instructions for AES (decision 0042). -->
+      <!-- The builder's default processor has no instructions for AES, without which encrypting large values is slow. -->
       <id>native-x86</id>
       <activation>
         <property>

@@ -45,7 +45,7 @@ settings: {}
 
 peerEncryption:
   # -- Secret with the keys that encrypt packets between the pods (`trefoil.peer.keys-file`). Empty: the chart makes
-  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/guides/security.md,
+  # one at the first installation and keeps it. Pods use a changed secret without a restart (docs/operations/security.md,
   # "Peer encryption").
   existingSecret: ""
   # -- Entry of the secret that has the keys.
@@ -90,7 +90,7 @@ restore:
   from: ""
 
 access:
-  # -- Secret that says who may use the HTTP API (docs/guides/security.md). Its entry `tokens` is the file that
+  # -- Secret that says who may use the HTTP API (docs/operations/security.md). Its entry `tokens` is the file that
   # `trefoil token` writes. Its entry `token` is the token of an operator: the pods use it when they stop and when
   # the number of pods changes. Empty: the chart makes NAME-access with the token, and NAME-tokens with the file.
   existingSecret: ""

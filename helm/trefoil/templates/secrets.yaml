@@ -8,7 +8,7 @@
 {{- $changing := list -}}
 
 {{- if not .Values.peerEncryption.existingSecret -}}
-{{- /* On request, pods that run without a key first learn it and go on without (docs/guides/security.md, "Peer encryption"). */ -}}
+{{- /* On request, pods that run without a key first learn it and go on without (docs/operations/security.md, "Peer encryption"). */ -}}
 {{- $prefix := ternary "none," "" (and .Release.IsUpgrade (eq .Values.peerEncryption.fromUnencrypted true)) -}}
 {{- $generated = append $generated (dict "name" (print $name "-peers") "entries" (list .Values.peerEncryption.secretKey) "prefix" $prefix) -}}
 {{- end -}}
