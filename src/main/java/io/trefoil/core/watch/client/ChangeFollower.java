@@ -143,7 +143,7 @@ public final class ChangeFollower {
     }
     // Only the voters of these keys are asked now. The others learn of them with their next poll.
     for (NodeId voter : coverage.voters(command.keys())) {
-      if (feeds.get(voter).canCatchUp()) {
+      if (feeds.get(voter).isBackfillDue()) {
         askSoon(voter, turn);
       }
     }
@@ -203,7 +203,7 @@ public final class ChangeFollower {
   private void raiseBarrier(WatchedKeys keys, WatchTurn turn) {
     long number = barrier;
     for (NodeId voter : coverage.voters(keys)) {
-      if (feeds.get(voter).await(number)) {
+      if (feeds.get(voter).barriers.await(number)) {
         askSoon(voter, turn);
       }
     }
@@ -223,7 +223,7 @@ public final class ChangeFollower {
   }
 
   private void ask(NodeId node, WatchTurn turn) {
-    Follow question = feeds.get(node).nextQuestion();
+    Follow question = feeds.get(node).nextRequest();
     barrier = Math.max(barrier, question.barrier() + 1);
     turn.send(directory.peer(node), question);
     turn.wake(new RepeatDue(node), REPEAT);
@@ -265,15 +265,15 @@ public final class ChangeFollower {
   /// Takes all but the changes from an answer. Watchers are reviewed before the changes are read,
   /// because they would otherwise get positions that hide a gap.
   private void follow(Feed feed, Changes answer, WatchTurn turn) {
-    boolean isContinued = feed.goesOnWith(answer);
+    boolean isContinued = feed.cursor.goesOnWith(answer);
     boolean goesOn = isContinued && !feed.isTooLate(answer);
     boolean isReviewNeeded =
         !goesOn
-            || answer.run() != feed.run()
+            || answer.run() != feed.cursor.run()
             || feed.hasNewGap(answer)
-            || feed.beginsCatchUp(answer)
+            || feed.beginsBackfill(answer)
                 && watchers.anyMatch(origin -> origin.ahead().containsKey(feed.node));
-    if (!isContinued && feed.run() != 0) {
+    if (!isContinued && feed.cursor.run() != 0) {
       open.ignoreWhatIsOnlyIn(feed);
     }
     if (feed.follow(answer, turn.nanos()) || !goesOn) {
@@ -297,13 +297,13 @@ public final class ChangeFollower {
         continue;
       }
       if (published.isKnown(held)) {
-        published.reportedAlso(feed.node, new Place(feed.log(), number), held);
+        published.reportedAlso(feed.node, new Place(feed.cursor.logId(), number), held);
       } else {
         open.add(feed, number, held, wanting, turn.nanos())
             .ifPresent(chosen -> publish(chosen, wanting));
       }
     }
-    bytesSinceProgress += excerpt.to() > feed.position() ? excerpt.bytes() : 0;
+    bytesSinceProgress += excerpt.to() > feed.cursor.offset() ? excerpt.bytes() : 0;
     if (feed.advance(answer)) {
       open.takeDeferred().forEach(each -> publish(each, interests.containing(each.held().key())));
     }
@@ -341,7 +341,7 @@ public final class ChangeFollower {
   private void forget(NodeId node, Place place) {
     Feed feed = feeds.get(node);
     if (feed != null) {
-      feed.forget(place);
+      feed.cursor.forget(place.run(), place.number());
     }
   }
 
@@ -351,10 +351,11 @@ public final class ChangeFollower {
     for (Feed feed : feeds.values()) {
       if (origin.ahead().get(feed.node) instanceof Mark mark && feed.isBehind(mark, keys)) {
         marks.put(feed.node, mark);
-      } else if (feed.run() != 0) {
+      } else if (feed.cursor.run() != 0) {
         marks.put(
             feed.node,
-            new Mark(feed.run(), open.decided(feed, keys), origin.whole().contains(feed.node)));
+            new Mark(
+                feed.cursor.run(), open.decided(feed, keys), origin.whole().contains(feed.node)));
       }
     }
     return new WatchPosition(origin.epoch(), origin.joined(), marks).toString();
@@ -369,7 +370,7 @@ public final class ChangeFollower {
     }
     if (isReady
         || turn.nanos() >= begunNanos + CHECK.toNanos()
-        || feeds.values().stream().allMatch(Feed::isCaughtUp)) {
+        || feeds.values().stream().allMatch(feed -> feed.cursor.isCaughtUp())) {
       pending.admit(isHeard(turn), turn);
       isReady |= !watchers.isEmpty();
     }

@@ -118,7 +118,7 @@ final class Coverage {
   private Origin bestBeginning(WatchedKeys keys) {
     NavigableSet<Long> limits = new TreeSet<>(List.of(directory.epoch()));
     feeds.keySet().forEach(node -> gaps(keys, node).forEach(since -> limits.add(since - 1)));
-    List<NodeId> heard = nodes(feed -> feed.run() != 0);
+    List<NodeId> heard = nodes(feed -> feed.cursor.run() != 0);
     return limits.stream()
         .map(joined -> withoutGaps(keys, new Origin(directory.epoch(), joined, heard)))
         .max(

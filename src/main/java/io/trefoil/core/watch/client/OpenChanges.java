@@ -102,13 +102,13 @@ final class OpenChanges {
     }
 
     void open() {
-      if (place.run == feed.log()) {
+      if (place.run == feed.cursor.logId()) {
         feed.opened(since);
       }
     }
 
     void close() {
-      if (place.run == feed.log()) {
+      if (place.run == feed.cursor.logId()) {
         feed.closed(since);
       }
     }
@@ -185,7 +185,7 @@ final class OpenChanges {
 
   /// The place of a change in a node's log.
   ///
-  /// @param run identifies the log; see [Feed#log]
+  /// @param run identifies the log; see [LogCursor#logId]
   record Place(long run, long number) {}
 
   /// A change that took effect.
@@ -220,11 +220,12 @@ final class OpenChanges {
       become(held.key(), State.NEW, nowNanos + REWRITE_DELAY.toNanos());
     }
     ReportedChange before = one.reports.get(feed.node);
-    if (before != null && before.feed == feed && before.place.run == feed.log()) {
+    if (before != null && before.feed == feed && before.place.run == feed.cursor.logId()) {
       one.reports.put(feed.node, before.next(number, held));
     } else {
       long passed = feed.passedFor(interests.versionOf(wanting));
-      var first = new ReportedChange(feed, new Place(feed.log(), number), held, number, passed);
+      var first =
+          new ReportedChange(feed, new Place(feed.cursor.logId(), number), held, number, passed);
       one.reports.put(feed.node, first);
       if (one.state == State.NEW) {
         first.open();
@@ -285,7 +286,7 @@ final class OpenChanges {
             key,
             feed ->
                 places.get(feed.node) instanceof Place place
-                    && feed.isReadSince(place)
+                    && feed.cursor.isReadSince(place)
                     && hasPassed(feed, barrier, version)
                     && !(one != null
                         && one.reports.get(feed.node) instanceof ReportedChange later
@@ -376,7 +377,7 @@ final class OpenChanges {
     return of(keys)
         .filter(one -> one.state == State.NEW)
         .flatMap(one -> Stream.ofNullable(one.reports.get(feed.node)))
-        .filter(report -> report.place.run == feed.log())
+        .filter(report -> report.place.run == feed.cursor.logId())
         .mapToLong(report -> report.since - 1)
         .reduce(feed.complete(), Math::min);
   }
@@ -408,7 +409,7 @@ final class OpenChanges {
         .filter(
             one ->
                 one.reports.get(feed.node) instanceof ReportedChange report
-                    && report.place.run == feed.log()
+                    && report.place.run == feed.cursor.logId()
                     && report.place.number > mark)
         .forEach(one -> resolve(one.newest.key(), nowNanos));
   }

@@ -53,9 +53,8 @@ import java.util.stream.Stream;
 /// broke between an event and the position. This node may lag behind the watcher's previous node,
 /// and must not send an older version of a key. So a watcher with a position first waits at a
 /// barrier: until a majority of its logs has been read up to where they ended after the watcher
-/// arrived. From then on, it is told only the changes that [OpenChanges#isLatest] allows.
-///
-/// Source: decision 0063, and "Order" in docs/internals/protocols/watch.md.
+/// arrived. From then on, it is told only the changes that [OpenChanges#isLatest] allows. The
+/// barrier is like a read index in Raft; see "Order" in docs/internals/watch.md.
 final class PendingWatchers {
 
   /// How long a watcher with a position waits for more logs before it resyncs. A late log may still
@@ -178,7 +177,7 @@ final class PendingWatchers {
     sent = 0;
     unconfirmed.clear();
     for (Wish wish : List.copyOf(groups.keySet())) {
-      Predicate<Feed> isRead = feed -> feed.isCaughtUp() && feed.hasRead(wish.keys());
+      Predicate<Feed> isRead = feed -> feed.cursor.isCaughtUp() && feed.hasRead(wish.keys());
       if (coverage.isQuorum(wish.keys(), isHeard.and(isRead))) {
         wish.from().ifPresentOrElse(from -> goOn(wish, from, turn), () -> begin(wish, turn));
       }
@@ -200,7 +199,10 @@ final class PendingWatchers {
     if (!isWaitOver
         && origin.ahead().keySet().stream()
             .map(feeds::get)
-            .anyMatch(feed -> feed.run() != 0 && feed.run() < from.marks().get(feed.node).run())) {
+            .anyMatch(
+                feed ->
+                    feed.cursor.run() != 0
+                        && feed.cursor.run() < from.marks().get(feed.node).run())) {
       return;
     }
     // A majority of usable logs has passed the barrier, so nothing was missed. Resume as soon as it
@@ -225,13 +227,13 @@ final class PendingWatchers {
     }
   }
 
-  /// A position whose marks can be compared with the places of changes; see [Feed#placed].
+  /// A position whose marks can be compared with the places of changes; see [LogCursor#comparable].
   private WatchPosition placed(WatchPosition from) {
     Map<NodeId, Mark> marks = new LinkedHashMap<>(from.marks());
     marks.replaceAll(
-        (node, mark) -> feeds.containsKey(node) ? feeds.get(node).comparable(mark) : mark);
+        (node, mark) -> feeds.containsKey(node) ? feeds.get(node).cursor.comparable(mark) : mark);
     // The watcher has passed nothing in the log of a voter that its node had not heard of.
-    feeds.forEach((node, feed) -> marks.putIfAbsent(node, new Mark(feed.log(), 0, false)));
+    feeds.forEach((node, feed) -> marks.putIfAbsent(node, new Mark(feed.cursor.logId(), 0, false)));
     return new WatchPosition(from.epoch(), from.joined(), marks);
   }
 

@@ -71,11 +71,11 @@ final class Renewal {
         return false;
       }
       long millis = Duration.ofNanos(raisedNanos - sinceNanos).toMillis();
-      if (feeds.values().stream().allMatch(feed -> feed.isSettled(millis))
+      if (feeds.values().stream().allMatch(feed -> feed.barriers.isFullyReplicated(millis))
           || !rules.contains(Rule.RENEW_WHEN_SETTLED)) {
         rounds++;
         sinceNanos = nowNanos;
-        feeds.values().forEach(feed -> ends.put(feed, feed.position()));
+        feeds.values().forEach(feed -> ends.put(feed, feed.cursor.offset()));
       }
     }
     barrier = next;
