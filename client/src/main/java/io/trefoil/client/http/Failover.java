@@ -3,6 +3,8 @@ package io.trefoil.client.http;
 import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
 import io.trefoil.client.http.HttpCall.Repeat;
+import io.trefoil.client.http.WriteDoubt.InDoubt;
+import io.trefoil.client.http.WriteDoubt.Unknown;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,16 +15,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one request to one node after another, until it has an outcome or its time is over
- * (decision 0066). An instance serves one request, and runs on the caller's thread. The HTTP
- * exchanges, called <i>attempts</i>, move to other threads if they take long.
+ * Sends one request to one node after another, until it has an outcome or its time is over. The
+ * outcome of each failure says what is safe, so a caller chooses only the time. An instance serves
+ * one request, and runs on the caller's thread. The HTTP exchanges, called <i>attempts</i>, move to
+ * other threads if they take long.
  *
  * <h2>When the next node is asked</h2>
  *
@@ -44,19 +46,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <h2>When a write is sent again</h2>
  *
- * <p>A write is <i>in doubt</i> while an attempt is open, and permanently once an attempt has ended
- * with an unknown outcome: a node may have executed it. Two rules follow.
- *
- * <ul>
- *   <li>A write in doubt is sent again only if its {@link Repeat} rule allows that ({@link
- *       #mayRepeat}). Usually it has an Idempotency-Key, and is retried only while the nodes still
- *       remember that key, so it cannot be done twice. Without one it is never retried, unless the
- *       caller has chosen to accept a duplicate. It is never sent to a cluster that has replaced
- *       the one that may have executed it.
- *   <li>It can no longer end as "not done". If node A drops the connection and node B then reports
- *       that it has no quorum, A may still have executed the write. The caller gets "unknown"
- *       ({@link #withDoubt}), as it does if an attempt is still open at the deadline.
- * </ul>
+ * <p>{@link WriteDoubt} decides whether a write that a node may have executed is sent again, and
+ * whether its outcome is unknown. Every attempt must pass it ({@link #mayRepeat}).
  *
  * <p>An unknown outcome is the hardest one for an application, so the client avoids causing it. It
  * probes a doubtful node before it sends a write that cannot be retried, and does not begin a retry
@@ -79,10 +70,7 @@ final class Failover {
 
   private long deadline;
 
-  /**
-   * No new round begins after this time. A bulk request gets only one round if the previous request
-   * reached no node, so that a large job fails quickly when the cluster is down.
-   */
+  /** No new round begins after this time. */
   private long lastRoundAt;
 
   /** The nodes that are still to be asked in this round, the next one first. */
@@ -127,11 +115,8 @@ final class Failover {
 
   private boolean hasReconnected;
 
-  /** When the earliest attempt began that ended with an unknown outcome. */
-  private OptionalLong inDoubtSince = OptionalLong.empty();
-
-  /** The last failure with an unknown outcome in the current {@link #send}. */
-  private Optional<RequestProblem> doubt = Optional.empty();
+  /** The doubt that the ended attempts have left. {@link #mayRepeat} adds the open ones. */
+  private WriteDoubt doubt = WriteDoubt.None.INSTANCE;
 
   private record Answered(Attempt attempt, Answer answer) {}
 
@@ -143,10 +128,8 @@ final class Failover {
     this.round = new ArrayDeque<>(firstRound);
     this.known = nodes.all;
     this.cluster = nodes.binding.current();
-    this.deadline = System.nanoTime() + policy.timeout().toNanos();
-    this.lastRoundAt =
-        System.nanoTime()
-            + (policy.isBulk() && nodes.areLost ? 0 : policy.retryTimeout().toNanos());
+    this.deadline = policy.deadline(System.nanoTime());
+    this.lastRoundAt = policy.lastRoundAt(System.nanoTime(), nodes.areLost);
   }
 
   /** Sends a request until it is settled or the time is over. */
@@ -176,7 +159,7 @@ final class Failover {
 
   private Answer answerTo(HttpCall request) {
     call = request;
-    doubt = Optional.empty();
+    doubt = doubt.carriedOver();
     Optional<Answer> settled;
     try {
       settled = settle();
@@ -199,7 +182,7 @@ final class Failover {
    * the write. Other problems are returned unchanged.
    */
   RequestProblem withDoubt(RequestProblem problem) {
-    return doubt.map(earlier -> Problems.after(earlier, problem)).orElse(problem);
+    return doubt.applyTo(problem);
   }
 
   /**
@@ -225,7 +208,7 @@ final class Failover {
    * idempotency time then no longer limits their retries.
    */
   void endDoubt() {
-    inDoubtSince = OptionalLong.empty();
+    doubt = WriteDoubt.None.INSTANCE;
   }
 
   /** Makes the node that answered last the next one to be asked, without beginning a new round. */
@@ -279,7 +262,7 @@ final class Failover {
   private boolean advance() throws InterruptedException {
     addNewNodes();
     // A retry that has waited for a connection must not be sent after the idempotency time.
-    boolean isTooLate = (inDoubtSince.isPresent() || open.size() > 1) && !mayRepeat();
+    boolean isTooLate = (doubt instanceof InDoubt || open.size() > 1) && !mayRepeat();
     open.removeIf(each -> (isTooLate || isStuck(each)) && withdraw(each));
     if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
       return false;
@@ -357,7 +340,8 @@ final class Failover {
    * the nodes forget its Idempotency-Key. A bulk job limits its own number of requests.
    */
   private boolean needsToken() {
-    return !open.isEmpty() || failureNanos > 0 && inDoubtSince.isEmpty() && !policy.isBulk();
+    return !open.isEmpty()
+        || failureNanos > 0 && doubt instanceof WriteDoubt.None && !policy.isBulk();
   }
 
   private void creditBudget() {
@@ -368,36 +352,30 @@ final class Failover {
     }
   }
 
+  /** Whether an attempt is open, or has ended with an unknown outcome. */
+  private boolean isInDoubt() {
+    return doubt instanceof InDoubt || !open.isEmpty();
+  }
+
   /**
-   * Whether another attempt is safe. A request that is not in doubt may always be sent again.
-   *
-   * <p>After the nodes have forgotten an Idempotency-Key, they would execute a retry as a new
-   * write. So the time counts from the start of the first attempt that may have been executed, and
-   * includes any time in which this machine was suspended ({@code
-   * FailoverTest.aWriteIsNotRepeatedWhenTheNodesHaveForgottenIt}). If the nodes' idempotency time
-   * is not known yet, {@link #isFit} learns it first, and this check runs again.
+   * Whether another attempt is safe. The nodes forget an Idempotency-Key also while this machine is
+   * suspended ({@code FailoverTest.aWriteIsNotRepeatedWhenTheNodesHaveForgottenIt}). If their
+   * idempotency time is not known yet, {@link #isFit} learns it first, and this check runs again.
    */
   private boolean mayRepeat() {
-    OptionalLong since = open.isEmpty() ? inDoubtSince : earlierDoubt(open.get(0));
-    return since.isEmpty()
-        || (call.isRead() || !hasLeft(cluster))
-            && switch (call.repeat()) {
-              case READ, ALWAYS -> true;
-              case NEVER -> false;
-              case WHILE_KNOWN ->
-                  System.nanoTime() - since.getAsLong() + stopwatch.missed().toNanos()
-                      < nodes.idempotencyTime.orElse(RetryPolicy.FOREVER).toNanos();
-            };
+    if (!isInDoubt() || call.isRead()) {
+      return true;
+    }
+    WriteDoubt all = open.isEmpty() ? doubt : doubt.whileOpen(open.get(0).startedAt);
+    return all.mayRepeat(
+        call.repeat(),
+        hasLeft(cluster),
+        System.nanoTime() + stopwatch.missed().toNanos(),
+        nodes.idempotencyTime.orElse(RetryPolicy.FOREVER));
   }
 
   private boolean hasLeft(ClusterBinding.Cluster earlier) {
     return earlier.moves() != nodes.binding.current().moves();
-  }
-
-  private OptionalLong earlierDoubt(Attempt attempt) {
-    return inDoubtSince.isPresent() && inDoubtSince.getAsLong() - attempt.startedAt < 0
-        ? inDoubtSince
-        : OptionalLong.of(attempt.startedAt);
   }
 
   /**
@@ -447,11 +425,10 @@ final class Failover {
    * chance.
    */
   private boolean isFit(Node node) throws InterruptedException {
-    boolean isInDoubt = inDoubtSince.isPresent() || !open.isEmpty();
     // A write in doubt may be retried only within the nodes' idempotency time, which the client
     // learns from the answer to a probe.
     boolean needsTime =
-        call.repeat() == Repeat.WHILE_KNOWN && isInDoubt && nodes.idempotencyTime.isEmpty();
+        call.repeat() == Repeat.WHILE_KNOWN && isInDoubt() && nodes.idempotencyTime.isEmpty();
     if (!needsTime && !needsSignOfLife(node)) {
       return true;
     }
@@ -500,18 +477,10 @@ final class Failover {
             && (!round.isEmpty() || System.nanoTime() - lastRoundAt < 0);
   }
 
-  /**
-   * Whether to keep waiting for the open attempts when no new one may begin. Normally they get
-   * until the deadline. The timeout of a bulk request may include a long retry timeout, which is
-   * meant for outages and not for a single attempt. So there the newest attempt gets only the
-   * difference between the two timeouts.
-   */
+  /** Whether to keep waiting for the open attempts when no new one may begin. */
   private boolean isWorthWaiting() {
-    long rest = policy.timeout().minus(policy.retryTimeout()).toNanos();
     return !open.isEmpty()
-        && (!policy.isBulk()
-            || rest <= 0
-            || System.nanoTime() - open.get(open.size() - 1).startedAt < rest);
+        && policy.waitsForLastAttempt(System.nanoTime() - open.get(open.size() - 1).startedAt);
   }
 
   private void start(Attempt attempt) {
@@ -569,8 +538,7 @@ final class Failover {
       requestedPause = problem.retryAfter();
     }
     if (problem.outcome() == OutcomeKind.UNKNOWN) {
-      inDoubtSince = earlierDoubt(attempt);
-      doubt = Optional.of(problem);
+      doubt = doubt.afterUnknown(attempt.startedAt, problem);
       return;
     }
     problems.merge(
@@ -592,9 +560,9 @@ final class Failover {
 
   /** Lets the timeouts count from this time, if that gives the request longer. */
   private void restartTimeouts(long start) {
-    if (start + policy.timeout().toNanos() - deadline > 0) {
-      deadline = start + policy.timeout().toNanos();
-      lastRoundAt = start + policy.retryTimeout().toNanos();
+    if (policy.deadline(start) - deadline > 0) {
+      deadline = policy.deadline(start);
+      lastRoundAt = policy.lastRoundAt(start, /* areNodesLost= */ false);
     }
   }
 
@@ -632,20 +600,20 @@ final class Failover {
   }
 
   private Answer giveUp() {
-    if (doubt.isPresent() && hasLeft(cluster)) {
+    if (doubt instanceof Unknown unknown && hasLeft(cluster)) {
       String detail = "it was not repeated, because cluster %s has replaced cluster %s";
       return new Answer.Failed(
           Problems.notDone(
               ClusterBinding.WRONG_CLUSTER,
               detail.formatted(nodes.binding.id(), cluster.id()),
-              doubt.get().endpoint()));
+              unknown.problem().endpoint()));
     }
-    return problems.isEmpty()
-        ? doubt
-            .<Answer>map(Answer.Failed::new)
-            .orElseGet(
-                () -> own("timeout", "the time was over before a node could take the request"))
-        : new Answer.Failed(nodes.binding.explained(Problems.mostTelling(problems.values())));
+    if (!problems.isEmpty()) {
+      return new Answer.Failed(nodes.binding.explained(Problems.mostTelling(problems.values())));
+    }
+    return doubt instanceof Unknown unknown
+        ? new Answer.Failed(unknown.problem())
+        : own("timeout", "the time was over before a node could take the request");
   }
 
   /**
@@ -653,12 +621,11 @@ final class Failover {
    * outcome is unknown.
    */
   private Answer own(String name, String detail) {
-
-    boolean isInDoubt = !call.isRead() && (doubt.isPresent() || !open.isEmpty());
+    boolean isUnknown = !call.isRead() && (doubt instanceof Unknown || !open.isEmpty());
     return new Answer.Failed(
         Problems.noticed(
             name,
-            isInDoubt ? OutcomeKind.UNKNOWN : OutcomeKind.NONE,
+            isUnknown ? OutcomeKind.UNKNOWN : OutcomeKind.NONE,
             detail,
             nodes.all.get(0).endpoint));
   }

@@ -28,6 +28,31 @@ public record RetryPolicy(Duration timeout, Duration retryTimeout, boolean isBul
     retryTimeout = retryTimeout.compareTo(FOREVER) > 0 ? FOREVER : retryTimeout;
   }
 
+  /** When a request ends whose timeouts count from {@code start}, a {@link System#nanoTime}. */
+  long deadline(long start) {
+    return start + timeout.toNanos();
+  }
+
+  /**
+   * The time after which such a request begins no new round. A bulk request gets only one round if
+   * the previous request reached no node, so that a large job fails quickly when the cluster is
+   * down.
+   */
+  long lastRoundAt(long start, boolean areNodesLost) {
+    return start + (isBulk && areNodesLost ? 0 : retryTimeout.toNanos());
+  }
+
+  /**
+   * Whether to keep waiting for an attempt of this age when no new one may begin. Normally it gets
+   * until the deadline. The timeout of a bulk request may include a long retry timeout, which is
+   * meant for outages and not for a single attempt. So there the attempt gets only the difference
+   * between the two timeouts.
+   */
+  boolean waitsForLastAttempt(long ageNanos) {
+    long rest = timeout.minus(retryTimeout).toNanos();
+    return !isBulk || rest <= 0 || ageNanos < rest;
+  }
+
   /** The pause after a number of earlier rounds; at least the one that a node has requested. */
   static Duration pause(int round, Duration requested) {
     long half = Math.min(25L << Math.min(round, 5), 500);
