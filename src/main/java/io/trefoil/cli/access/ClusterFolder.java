@@ -301,6 +301,16 @@ final class ClusterFolder {
     return settingsIn(path.resolve(COMMON)).getProperty("trefoil.cluster.name", "");
   }
 
+  /// Whether a file lies in another folder of this kind, such as the original of this copy.
+  boolean isInAnother(Path file) {
+    Path common = file.resolveSibling(COMMON);
+    try {
+      return !Files.isSameFile(common, path.resolve(COMMON));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /// The nodes that have a folder.
   ClusterLayout layout() throws IOException {
     if (Files.notExists(path.resolve(COMMON))) {

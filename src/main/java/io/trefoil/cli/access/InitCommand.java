@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -140,6 +141,9 @@ public final class InitCommand extends ResultCommand {
     var folder = new ClusterFolder(directory, days);
     List<SharedSetting> shared = settings.stream().map(SharedSetting::parse).toList();
     try {
+      if (task.hosts == null) {
+        restoreContext(folder);
+      }
       if (task.isEmpty()) {
         folder.set(shared);
         report(folder, folder.layout().nodes(), InitAdvice.SET);
@@ -208,7 +212,7 @@ public final class InitCommand extends ResultCommand {
     }
     folder.create(name, nodes, sharedNames);
     folder.set(shared);
-    addContext(contexts, nodes);
+    addContext(folder);
     if (nodes.size() < ClusterLayout.REPLICAS) {
       console.message("with fewer than three nodes, the cluster survives no failure");
     }
@@ -226,9 +230,19 @@ public final class InitCommand extends ResultCommand {
                 .formatted(name));
   }
 
+  /// After a disaster, the operator may have only a copy of the folder.
+  private void restoreContext(ClusterFolder folder) throws IOException {
+    if (!folder.layout().nodes().isEmpty()
+        && !ClientProfile.has(environment, folder.clusterName())) {
+      addContext(folder);
+    }
+  }
+
   /// The context is not made the default: a command that was meant for `trefoil local` would then
   /// go to this cluster.
-  private void addContext(Path file, List<ClusterNode> nodes) {
+  private void addContext(ClusterFolder cluster) throws IOException {
+    Path file = ClientProfile.location(environment);
+    List<ClusterNode> nodes = cluster.layout().nodes();
     String folder = directory.toAbsolutePath().normalize().toString();
     String lines =
         """
@@ -238,7 +252,7 @@ public final class InitCommand extends ResultCommand {
         %1$s.token-file = %3$s/%5$s
         """
             .formatted(
-                name,
+                cluster.clusterName(),
                 nodes.stream().map(ClusterNode::endpoint).collect(Collectors.joining(",")),
                 folder.replace("\\", "\\\\"),
                 ClusterFolder.AUTHORITY,
@@ -284,6 +298,12 @@ public final class InitCommand extends ResultCommand {
   }
 
   private void updateContext(ClusterFolder folder, ClusterLayout before) throws IOException {
+    Optional<Path> other =
+        ClientProfile.authority(environment, folder.clusterName()).filter(folder::isInAnother);
+    if (other.isPresent()) {
+      console.message("the context was not changed, because it uses " + other.get().getParent());
+      return;
+    }
     Pattern line =
         Pattern.compile(
             "(?m)^(\\h*"

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,7 +96,20 @@ public final class ClientProfile {
   ///
   /// @throws CommandFailedException if the file is wrong
   public static boolean has(Map<String, String> environment, String name) {
-    return new ClientProfile(environment, Optional.empty(), List.of()).contexts().contains(name);
+    return unchosen(environment).contexts().contains(name);
+  }
+
+  /// The file of the authority that a context names, if it names one.
+  public static Optional<Path> authority(Map<String, String> environment, String name) {
+    return Optional.ofNullable(unchosen(environment).lines.getProperty(name + ".ca"))
+        .map(location(environment)::resolveSibling);
+  }
+
+  /// The variable may name a context that has yet to be written.
+  private static ClientProfile unchosen(Map<String, String> environment) {
+    var others = new HashMap<>(environment);
+    others.remove("TREFOIL_CONTEXT");
+    return new ClientProfile(others, Optional.empty(), List.of());
   }
 
   private static Path folder(Map<String, String> environment) {

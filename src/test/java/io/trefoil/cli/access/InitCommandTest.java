@@ -29,6 +29,8 @@ class InitCommandTest {
 
   private static final String HOSTS = "--hosts=a=10.0.0.1,b.example,c=fd00::3";
 
+  private final Map<String, String> variables = new TreeMap<>();
+
   @TempDir private Path home;
 
   private final TestConsole captured = new TestConsole();
@@ -139,6 +141,28 @@ class InitCommandTest {
     Files.writeString(home.resolve("trefoil/config"), context);
     assertEquals(0, init("--add=d=10.0.0.4"), captured.err());
     assertEquals(context, text("../trefoil/config"));
+  }
+
+  @Test
+  void aLostContextIsWrittenAgain() throws IOException {
+    init(HOSTS);
+    String context = text("../trefoil/config");
+    Files.delete(home.resolve("trefoil/config"));
+    variables.put("TREFOIL_CONTEXT", "trefoil");
+    assertEquals(0, init("--set=trefoil.cluster.await-restore=true"), captured.err());
+    assertEquals(context, text("../trefoil/config"));
+  }
+
+  @Test
+  void aCopyOfTheFolderLeavesTheContextOfTheOriginalAlone() throws IOException {
+    init(HOSTS);
+    Path original = Files.createDirectory(home.resolve("original"));
+    Files.writeString(original.resolve("cluster.properties"), text("cluster.properties"));
+    String context = text("../trefoil/config").replace("/cluster/", "/original/");
+    Files.writeString(home.resolve("trefoil/config"), context);
+    assertEquals(0, init("--add=d=10.0.0.4"), captured.err());
+    assertEquals(context, text("../trefoil/config"));
+    assertTrue(captured.err().contains("because it uses " + original), captured.err());
   }
 
   @Test
@@ -268,7 +292,8 @@ class InitCommandTest {
   private int init(String... options) {
     CommandLine line = CommandRunner.of("init", captured.console());
     InitCommand command = line.getSubcommands().get("init").getCommand();
-    command.environment = Map.of("XDG_CONFIG_HOME", home.toString());
+    variables.put("XDG_CONFIG_HOME", home.toString());
+    command.environment = variables;
     Stream<String> first = Stream.of("init", "--dir=" + home.resolve("cluster"));
     return line.execute(Stream.concat(first, Stream.of(options)).toArray(String[]::new));
   }
