@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
         "If the key has no value, the exit code is 1."
             + " With --prefix, the number of deleted keys"
             + " is printed, which may be 0. Keys that are written meanwhile may stay."
-            + " Held locks stay, and are counted. On a terminal, the command first says how many keys"
-            + " it will delete, and asks.",
+            + " Held locks stay, and are counted. On a terminal, unless a stream is redirected, the"
+            + " command first says how many keys it will delete, and asks.",
     footer = {
       "  trefoil delete greeting",
       "  trefoil delete greeting --if-match ETAG   # only if it still has this version",

@@ -75,7 +75,9 @@ final class FormatOptions {
       OptionCheck.atLeast("--header-line", headerLine, 1);
     }
     if (firstLine != null) {
-      require(format == FileFormat.TSV && !isRedis, "--first-line is only for files of tsv");
+      require(
+          format == FileFormat.TSV && !isRedis,
+          "--first-line is only for files of tsv; for csv, use --header-line");
       OptionCheck.atLeast("--first-line", firstLine, 1);
     }
   }
