@@ -149,8 +149,8 @@ class DocumentsTest {
         .flatMap(root -> files(Path.of(root), CODE));
   }
 
-  /// The files at or below `path` whose names match. Skipped directories are not entered, because
-  /// a running build changes them.
+  /// The files at or below `path` whose names match. Skipped directories are not entered, because a
+  /// running build changes them.
   private static Stream<Path> files(Path path, String names) {
     if (!Files.isDirectory(path)) {
       return Stream.of(path).filter(file -> file.getFileName().toString().matches(names));

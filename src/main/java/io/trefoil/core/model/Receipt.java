@@ -25,16 +25,6 @@ public record Receipt(
 
   private static final int LARGE_BYTES = 4 << 10;
 
-  /// The receipt of an ordinary batch.
-  public Receipt(
-      NodeId coordinator,
-      long batch,
-      long untilMillis,
-      List<ChangeResult> results,
-      List<OperationKind> kinds) {
-    this(coordinator, Lane.ORDINARY, batch, untilMillis, results, kinds);
-  }
-
   /// Whether the batch came from this coordinator, in this lane.
   public boolean isFrom(NodeId sender, Lane in) {
     return lane == in && coordinator.equals(sender);

@@ -188,43 +188,24 @@ public record ClientCall(
 
   /// The same call without an answer that came at this time or later, and without repetitions.
   ClientCall asOf(CallTime time) {
-    return new ClientCall(
-        client,
-        coordinator,
-        operation,
-        ttlMillis,
-        timeoutMillis,
-        invoked,
-        returned.filter(answer -> answer.at.before(time)),
-        List.of());
+    return with(returned.filter(answer -> answer.at.before(time)), List.of());
   }
 
   /// The same call with its answer.
   ClientCall returning(CallTime at, Outcome outcome) {
-    return new ClientCall(
-        client,
-        coordinator,
-        operation,
-        ttlMillis,
-        timeoutMillis,
-        invoked,
-        Optional.of(new Return(at, outcome)),
-        repeated);
+    return with(Optional.of(new Return(at, outcome)), repeated);
   }
 
   /// The same call with another answer to the same operation.
   ClientCall repeating(CallTime at, Outcome outcome) {
     var all = new ArrayList<>(repeated);
     all.add(new Return(at, outcome));
+    return with(returned, List.copyOf(all));
+  }
+
+  private ClientCall with(Optional<Return> first, List<Return> later) {
     return new ClientCall(
-        client,
-        coordinator,
-        operation,
-        ttlMillis,
-        timeoutMillis,
-        invoked,
-        returned,
-        List.copyOf(all));
+        client, coordinator, operation, ttlMillis, timeoutMillis, invoked, first, later);
   }
 
   /// The first later answer that tells another outcome; empty if all agree.

@@ -34,11 +34,6 @@ public final class Counter implements Workload {
     return done;
   }
 
-  /// The number of increments whose outcome is unknown.
-  public int unknown() {
-    return unknown;
-  }
-
   @Override
   public void start(Clients users) {
     busy = clients;

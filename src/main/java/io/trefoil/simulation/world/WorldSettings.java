@@ -15,6 +15,7 @@ import io.trefoil.core.stabilization.protocol.CopyPolicy;
 import io.trefoil.simulation.hardware.LinkQuality;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The settings of a world.
 ///
@@ -84,131 +85,71 @@ public record WorldSettings(
 
   /// The same with another network quality.
   public WorldSettings with(LinkQuality other) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        other,
-        sync,
-        partitions,
-        replication,
-        virtualNodes,
-        policy,
-        copyPolicy,
-        production);
+    return copy(next -> next.links = other);
   }
 
   /// The same with disks of another speed.
   public WorldSettings with(Duration syncAtMost) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        syncAtMost,
-        partitions,
-        replication,
-        virtualNodes,
-        policy,
-        copyPolicy,
-        production);
+    return copy(next -> next.sync = syncAtMost);
   }
 
   /// The same with other partitions.
   public WorldSettings with(Partitions other) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        other,
-        replication,
-        virtualNodes,
-        policy,
-        copyPolicy,
-        production);
+    return copy(next -> next.partitions = other);
   }
 
   /// The same with other rules for changes of the map.
   public WorldSettings with(MapPolicy other) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        replication,
-        virtualNodes,
-        other,
-        copyPolicy,
-        production);
+    return copy(next -> next.policy = other);
   }
 
   /// The same with other rules for copying.
   public WorldSettings with(CopyPolicy other) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        replication,
-        virtualNodes,
-        policy,
-        other,
-        production);
+    return copy(next -> next.copyPolicy = other);
   }
 
   /// The same with another number of replicas in the first map.
   public WorldSettings withReplication(int count) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        count,
-        virtualNodes,
-        policy,
-        copyPolicy,
-        production);
+    return copy(next -> next.replication = count);
   }
 
   /// The same with another number of seeds.
   public WorldSettings withSeeds(int count) {
-    return new WorldSettings(
-        seed,
-        hosts,
-        count,
-        links,
-        sync,
-        partitions,
-        replication,
-        virtualNodes,
-        policy,
-        copyPolicy,
-        production);
+    return copy(next -> next.seeds = count);
   }
 
   /// The same with the delays and the memory of a real node. The ring stays small, because a run
   /// would take minutes. The scrub stays frequent, because a run waits for it.
   public WorldSettings inProduction() {
+    return with(MapPolicy.DEFAULT).copy(next -> next.production = true);
+  }
+
+  private WorldSettings copy(Consumer<Draft> change) {
+    var next = new Draft();
+    change.accept(next);
     return new WorldSettings(
         seed,
         hosts,
-        seeds,
-        links,
-        sync,
-        partitions,
-        replication,
+        next.seeds,
+        next.links,
+        next.sync,
+        next.partitions,
+        next.replication,
         virtualNodes,
-        MapPolicy.DEFAULT,
-        copyPolicy,
-        true);
+        next.policy,
+        next.copyPolicy,
+        next.production);
+  }
+
+  private final class Draft {
+    int seeds = seeds();
+    LinkQuality links = links();
+    Duration sync = sync();
+    Partitions partitions = partitions();
+    int replication = replication();
+    MapPolicy policy = policy();
+    CopyPolicy copyPolicy = copyPolicy();
+    boolean production = production();
   }
 
   /// How long the nodes remember the outcome of an operation with an Idempotency-Key.

@@ -17,7 +17,7 @@ import java.util.Optional;
 ///
 /// Batches that only read try a [SharedRead] first. All other work loads the key from the local
 /// replica, and runs a [PaxosRound].
-final class Attempt implements KeyQueue.State {
+final class RoundAttempt implements KeyQueue.State {
 
   private final ProposerContext context;
   private final KeyQueue.Shared shared;
@@ -36,7 +36,7 @@ final class Attempt implements KeyQueue.State {
   /// evaluates again, and must not have used up its slot for a result that it threw away.
   private boolean mayRunLong;
 
-  Attempt(
+  RoundAttempt(
       ProposerContext context,
       KeyQueue.Shared shared,
       KeyQueue queue,
