@@ -22,53 +22,57 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
-    <vertx.version>4.5.36</vertx.version>
-    <jackson.version>2.21.9</jackson.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <vertx.version>4.5.38</vertx.version>
+    <jackson.version>2.23.1</jackson.version>
+    <netty.version>4.1.142.Final</netty.version>
     <!-- As Netty expects it. -->
     <brotli4j.version>1.24.0</brotli4j.version>
     <quarkus.platform.version>3.34.1</quarkus.platform.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.33.2</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- The code that 4.37 generates fails -Xlint. A newer runtime runs the code of an older protoc. -->
+    <protoc.version>4.36.2</protoc.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <luajava.version>4.0.2</luajava.version>
-    <commons-codec.version>1.21.0</commons-codec.version>
-    <httpcore.version>5.4.4</httpcore.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <datasketches.version>9.0.0</datasketches.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <httpcore.version>5.5.1</httpcore.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <datasketches.version>9.1.0</datasketches.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <uplot.version>1.6.30</uplot.version>
-    <playwright.version>1.64.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <jedis.version>8.0.2</jedis.version>
     <!-- Lettuce 7 needs Netty 4.2. -->
-    <lettuce.version>6.8.1.RELEASE</lettuce.version>
-    <redisson.version>4.8.0</redisson.version>
-    <archunit.version>1.5.0</archunit.version>
+    <lettuce.version>6.8.2.RELEASE</lettuce.version>
+    <redisson.version>4.9.0</redisson.version>
+    <archunit.version>1.5.1</archunit.version>
     <helm-java.version>0.0.21</helm-java.version>
 
-    <antrun-plugin.version>3.1.0</antrun-plugin.version>
+    <antrun-plugin.version>3.2.0</antrun-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <os-plugin.version>1.7.1</os-plugin.version>
-    <compiler-plugin.version>3.15.0</compiler-plugin.version>
-    <error-prone.version>2.53.0</error-prone.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
-    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
-    <protobuf-plugin.version>5.1.8</protobuf-plugin.version>
-    <properties-plugin.version>1.2.1</properties-plugin.version>
-    <resources-plugin.version>3.4.0</resources-plugin.version>
-    <dependency-plugin.version>3.9.0</dependency-plugin.version>
-    <exec-plugin.version>3.6.2</exec-plugin.version>
-    <invoker-plugin.version>3.9.1</invoker-plugin.version>
-    <cyclonedx-plugin.version>2.9.2</cyclonedx-plugin.version>
-    <spotless-plugin.version>3.8.0</spotless-plugin.version>
-    <google-java-format.version>1.36.0</google-java-format.version>
+    <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
+    <properties-plugin.version>1.5.0</properties-plugin.version>
+    <resources-plugin.version>3.5.0</resources-plugin.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <invoker-plugin.version>3.11.0</invoker-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <!-- Version 2 lays out every lambda differently. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
     <jacoco-plugin.version>0.8.16</jacoco-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit.version>1.2.3</pitest-junit.version>
-    <surefire-plugin.version>3.5.5</surefire-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
 
     <!-- Plugins put their own flags here. -->
     <argLine/>
@@ -154,11 +158,6 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-common</artifactId>
-        <version>${vertx.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-redis-client</artifactId>
         <version>${vertx.version}</version>
       </dependency>
       <dependency>
@@ -571,6 +570,28 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- Quarkus reads .env and config/application.properties from user.dir, and would build their values into the
            program. In a checkout they are the settings of a node that runs there. Relative paths are not affected. -->
       <plugin>
@@ -663,7 +684,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>${protobuf-plugin.version}</version>
         <configuration>
-          <protoc>${protobuf.version}</protoc>
+          <protoc>${protoc.version}</protoc>
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>

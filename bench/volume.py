@@ -29,8 +29,6 @@ class LargeTrefoil(Trefoil):
 
     def replace(self):
         """A node with an empty disk is ready when it has copied its whole share."""
-        self.stop(only=[2])
-        shutil.rmtree(self.folder / "n2")
         self.launch()
         self.wait("complete", lambda: self.is_ready(2), MAX_COPY_SECONDS)
 
@@ -72,9 +70,6 @@ class LargeEtcd(Etcd):
 
     def replace(self):
         members = json.loads(self.etcdctl("member", "list", "-w", "json"))["members"]
-        self.stop(only=[2])
-        shutil.rmtree(self.folder / "n2")
-        time.sleep(7)  # After an election, etcd refuses to change its members for 5 s.
         self.etcdctl("member", "remove", next(f"{member['ID']:x}" for member in members if member["name"] == "n2"))
         self.etcdctl("member", "add", "n2", f"--peer-urls=http://127.0.0.1:{self.peer_port + 2}")
         self.state = "existing"
@@ -121,6 +116,9 @@ def volume(options):
 def chores(cluster):
     yield "count of a prefix with all keys", duration(cluster.count)
     yield "backup", duration(cluster.backup)
+    cluster.stop(only=[2])
+    shutil.rmtree(cluster.folder / "n2")
+    time.sleep(7)  # After an election, etcd refuses to change its members for 5 s.
     yield "replacing a node", duration(cluster.replace)
     cluster.stop()
     for n in range(cluster.size):

@@ -58,7 +58,7 @@
       <!-- The server travels as one archive, into which no class loader looks. Its start-up cache fits no copy. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>pack-server</id>

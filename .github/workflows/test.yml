@@ -19,6 +19,8 @@ jobs:
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: "25"}
+      - uses: actions/setup-node@v4
+        with: {node-version: "26"}
       - uses: mamba-org/setup-micromamba@v2
       # As root, it installs what the tests need, and they can make network namespaces.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run

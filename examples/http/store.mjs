@@ -1,6 +1,5 @@
-// Uses a Trefoil cluster over HTTP. Needs Node 18 or later.
+// Uses a Trefoil cluster over HTTP. Needs Node.js 26.
 
-import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const NODES = (process.env.TREFOIL_ENDPOINT ?? "http://localhost:8080,http://localhost:8081,http://localhost:8082").split(",");
@@ -11,7 +10,7 @@ let node = 0;
 async function call(method, path, { query = {}, body, headers = {}, expect } = {}) {
   headers = { ...headers };
   if (TOKEN) headers.Authorization = `Bearer ${TOKEN}`;
-  if (method !== "GET" && path !== "/v1/kv:batch") headers["Idempotency-Key"] = randomUUID(); // The same in each attempt, so a write is done only once.
+  if (method !== "GET" && path !== "/v1/kv:batch") headers["Idempotency-Key"] = crypto.randomUUID(); // The same in each attempt, so a write is done only once.
   const deadline = Date.now() + 30_000;
   for (;;) {
     let status, text;
@@ -59,7 +58,7 @@ async function transaction(...operations) {
 
 // One outcome for each operation, with a status of its own. Each write gets its own idempotency key.
 async function batch(...operations) {
-  const named = operations.map((each) => (each.method === "GET" ? each : { idempotencyKey: randomUUID(), ...each }));
+  const named = operations.map((each) => (each.method === "GET" ? each : { idempotencyKey: crypto.randomUUID(), ...each }));
   return JSON.parse((await call("POST", "/v1/kv:batch", { body: JSON.stringify({ operations: named }) })).text).outcomes;
 }
 

@@ -176,7 +176,6 @@ public final class TrefoilBuilder {
 
   /**
    * Sets how many calls of {@link Trefoil#async} run at once; 2,048 by default. Further calls wait.
-   * Before Java 21, each running call needs a platform thread.
    *
    * @throws IllegalArgumentException if it is below 1
    */

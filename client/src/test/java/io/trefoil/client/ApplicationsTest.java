@@ -18,7 +18,6 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,8 +25,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -106,14 +103,12 @@ class ApplicationsTest extends StandIns {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
-  void virtualThreadsDoNotBecomePlatformThreads() throws Exception {
+  void virtualThreadsDoNotBecomePlatformThreads() {
     int callers = 200;
     StandIn frozen = node(Reply.NEVER);
     Trefoil store = client(frozen);
     long before = platformThreads();
-    var virtual =
-        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    var virtual = Executors.newVirtualThreadPerTaskExecutor();
     for (int i = 0; i < callers; i++) {
       virtual.submit(() -> store.get("k"));
     }
@@ -122,7 +117,6 @@ class ApplicationsTest extends StandIns {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void idleWatchesHoldNoPlatformThreads() {
     Trefoil store = client(node(Reply.begun("event: begin\ndata: {}\n\n")));
     long before = platformThreads();

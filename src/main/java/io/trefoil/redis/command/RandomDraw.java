@@ -45,7 +45,7 @@ record RandomDraw(long count, boolean isPaired) {
       return slot.random().ints(-count, 0, pool.size()).mapToObj(pool::get).toList();
     }
     if (count >= pool.size()) {
-      return pool;
+      return List.copyOf(pool);
     }
     for (int i = 0; i < count; i++) {
       Collections.swap(pool, i, slot.random().nextInt(i, pool.size()));

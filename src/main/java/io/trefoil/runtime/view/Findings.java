@@ -99,7 +99,7 @@ final class Findings {
     soleSeed().ifPresent(all::add);
     differentTokens().ifPresent(all::add);
     all.sort(Comparator.comparingInt(each -> LEVELS.indexOf(each.level())));
-    return all;
+    return List.copyOf(all);
   }
 
   /// The message for a cluster without findings.

@@ -85,6 +85,6 @@ public final class Packaged {
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(cache());
     command.addAll(List.of("-jar", JAR.toString()));
-    return command;
+    return List.copyOf(command);
   }
 }

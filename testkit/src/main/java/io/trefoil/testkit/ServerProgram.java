@@ -11,6 +11,7 @@ import java.util.zip.ZipInputStream;
 /** The program that nodes run: the server that is packed into this kit, or one that is named. */
 final class ServerProgram {
   static final String PROPERTY = "trefoil.testkit.server";
+  private static final String JAVA_HOME = "trefoil.testkit.java-home";
   private static final String JAR = "quarkus-run.jar";
 
   private ServerProgram() {}
@@ -24,11 +25,11 @@ final class ServerProgram {
    */
   static List<String> command(String given, Path folder) throws IOException {
     if (given.isEmpty()) {
-      return jar(ServerJava.find(), unpack(folder));
+      return jar(unpack(folder));
     }
     Path server = Path.of(given);
     if (Files.isRegularFile(server.resolve(JAR))) {
-      return jar(ServerJava.find(), server.toRealPath());
+      return jar(server.toRealPath());
     }
     if (Files.isRegularFile(server) && Files.isExecutable(server)) {
       return List.of(server.toAbsolutePath().toString());
@@ -38,13 +39,22 @@ final class ServerProgram {
             .formatted(PROPERTY, given, JAR));
   }
 
+  /** The program {@code java} of the given home or, if that is empty, of the tests. */
+  static Path java(String home) {
+    Path java = Path.of(home.isEmpty() ? System.getProperty("java.home") : home, "bin", "java");
+    if (!Files.isExecutable(java)) {
+      throw new IllegalStateException(JAVA_HOME + " names " + home + ", which has no bin/java");
+    }
+    return java.toAbsolutePath();
+  }
+
   /**
    * The command that runs the jar. It uses only the quick compiler, because a test ends before the
    * optimizing one pays off. The AOT cache may be missing.
    */
-  private static List<String> jar(Path java, Path app) {
+  private static List<String> jar(Path app) {
     return List.of(
-        java.toString(),
+        java(System.getProperty(JAVA_HOME, "")).toString(),
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
         "-XX:Flags=" + app.resolve("java.flags"),

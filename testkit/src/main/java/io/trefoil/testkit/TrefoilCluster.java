@@ -113,9 +113,8 @@ public final class TrefoilCluster
   /**
    * Starts the nodes with empty data folders, waits until all are ready, and returns this cluster.
    *
-   * @throws IllegalStateException if the cluster is already running, if there is no Java 25 for the
-   *     nodes, or if a node does not become ready in time. A failed start leaves only the logs
-   *     behind
+   * @throws IllegalStateException if the cluster is already running, or if a node does not become
+   *     ready in time. A failed start leaves only the logs behind
    */
   public synchronized TrefoilCluster start() {
     requireNotStarted();

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -156,22 +155,13 @@ class LifecycleTest {
   }
 
   @Test
-  void theOldestJavaThatWillDoIsTakenUnlessOneIsNamed() throws IOException {
-    Path old = java("17.0.1");
-    Path fit = java("25.0.2");
-    Path newer = java("26");
-    assertEquals(
-        fit.resolve("bin/java"), ServerJava.choose("", Stream.of(folder, old, newer, fit)));
-    assertEquals(newer.resolve("bin/java"), ServerJava.choose(newer.toString(), Stream.of(fit)));
-    assertRefused("none was found", () -> ServerJava.choose("", Stream.of(old)));
-    assertRefused("names " + old, () -> ServerJava.choose(old.toString(), Stream.of(fit)));
-  }
+  void nodesRunOnTheJavaOfTheTestsUnlessOneIsNamed() throws IOException {
+    assertEquals(Path.of(System.getProperty("java.home"), "bin/java"), ServerProgram.java(""));
+    assertRefused("names " + folder, () -> ServerProgram.java(folder.toString()));
 
-  private Path java(String version) throws IOException {
-    Path bin = Files.createDirectories(folder.resolve(version).resolve("bin"));
-    assertTrue(Files.createFile(bin.resolve("java")).toFile().setExecutable(true));
-    Files.writeString(bin.resolveSibling("release"), "JAVA_VERSION=\"" + version + "\"\n");
-    return bin.getParent();
+    Path named = Files.createDirectory(folder.resolve("bin")).resolve("java");
+    assertTrue(Files.createFile(named).toFile().setExecutable(true));
+    assertEquals(named, ServerProgram.java(folder.toString()));
   }
 
   private static void assertRefused(String cause, Executable call) {

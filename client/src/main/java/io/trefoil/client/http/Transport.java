@@ -80,9 +80,7 @@ public final class Transport implements AutoCloseable {
     return Threads.newThread(work);
   }
 
-  /**
-   * Like {@link #newThread}, for work that mostly waits. It is always virtual on Java 21 and later.
-   */
+  /** Like {@link #newThread}, for work that mostly waits. It is always virtual. */
   public static Thread newLightThread(Runnable work) {
     return Threads.newLightThread(work);
   }

@@ -131,7 +131,7 @@ public record Backups(BackupTarget target) {
       read(name).ifPresent(folders::add);
     }
     folders.sort(Comparator.comparing(Folder::order));
-    return folders;
+    return List.copyOf(folders);
   }
 
   /// The history of a backup that begins now, and so comes after all that are in the target.

@@ -98,7 +98,7 @@ public final class GossipBuffer {
         drop(slot);
       }
     }
-    return claims;
+    return List.copyOf(claims);
   }
 
   private List<Slot> choose(int roomBytes, NodeId except) {

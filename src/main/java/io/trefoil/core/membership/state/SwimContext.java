@@ -122,7 +122,7 @@ public final class SwimContext {
     List<Claim> claims = new ArrayList<>();
     claims.add(first.get());
     claims.addAll(gossip.take(room - first.get().encodedBytes(), transmissions(), to));
-    return claims;
+    return List.copyOf(claims);
   }
 
   /// Whether the subject would refute the claim if it is alive.
