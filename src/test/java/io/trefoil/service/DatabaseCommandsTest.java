@@ -16,6 +16,8 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.KeyRange;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.operation.Outcome;
@@ -118,6 +120,19 @@ class DatabaseCommandsTest {
   }
 
   @Test
+  void theSizeHasTheNamesAroundAndAmongTheReservedKeys() {
+    fill(1, 2);
+    session.select(0);
+    Stream.of("", "trefoil", "trefoil.z", "trefoil/", "trefoil/a", "trefoil0", "z")
+        .forEach(name -> keys.add(session.stored(Bytes.of(name))));
+    Stream.of("trefoil/", "trefoil/a", "trefoil/resp/0/a").map(Key::new).forEach(keys::add);
+    assertEquals(Reply.of(7), run("DBSIZE"));
+
+    pagesLeft.set(1);
+    assertError("DBSIZE", "TRYAGAIN .*");
+  }
+
+  @Test
   void aListingThatBreaksOffIsAnError() {
     fill(1, 5_000);
     for (String command : List.of("KEYS *", "DBSIZE", "FLUSHDB")) {
@@ -182,9 +197,12 @@ class DatabaseCommandsTest {
     if (pagesLeft.decrementAndGet() < 0) {
       return KeysView.failed(1, NO_QUORUM);
     }
+    Level level = asked.scope().level();
+    KeyRange.Interval wanted = level.range().remaining(level.prefix(), asked.after());
     List<ListedKey> page =
         asked.after().map(key -> keys.tailSet(key, false)).orElse(keys).stream()
-            .filter(key -> key.text().startsWith(asked.scope().level().prefix()))
+            .filter(key -> Key.compare(key.text(), wanted.lower()) >= 0)
+            .takeWhile(key -> Key.compare(key.text(), wanted.upper()) < 0)
             .limit(asked.most())
             .map(key -> ListedKey.of(key, RECORD))
             .toList();

@@ -1,6 +1,9 @@
 package io.trefoil.resp.keyspace;
 
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.trefoil.core.model.table.KeyRange;
+import io.trefoil.core.model.table.Level;
 import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.CommandException;
@@ -9,6 +12,9 @@ import io.trefoil.redis.KeyType;
 import io.trefoil.redis.Reply;
 import io.trefoil.resp.Session;
 import io.trefoil.service.Budget;
+import io.trefoil.service.KeyCount;
+import io.trefoil.service.KeyCursor;
+import io.trefoil.service.StoredKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -131,10 +137,35 @@ final class DatabaseListing {
         .map(_ -> Reply.bulks(all));
   }
 
+  /// The replicas count the plain names. Escaped ones are listed, because not every key in their
+  /// folder stands for a name.
   static Uni<Reply> size(Session session) {
-    var count = new AtomicLong();
-    return new DatabaseWalk(session, session.database())
-        .forEachPage(DatabaseWalk.PAGE, page -> Uni.createFrom().item(count.addAndGet(page.size())))
-        .map(_ -> Reply.of(count.get()));
+    var total = new AtomicLong();
+    var escaped =
+        new DatabaseWalk(session, session.database(), Bytes.EMPTY, DatabaseWalk.Position.ESCAPED);
+    Uni<Void> plain =
+        Multi.createFrom()
+            .iterable(StoredKeys.plainRanges(session.database()))
+            .onItem()
+            .transformToUniAndConcatenate(range -> count(session, range))
+            .invoke(count -> total.addAndGet(count.keys()))
+            .onItem()
+            .ignoreAsUni();
+    return session
+        .inParts(plain)
+        .chain(
+            () ->
+                escaped.forEachPage(
+                    DatabaseWalk.PAGE, page -> Uni.createFrom().item(total.addAndGet(page.size()))))
+        .map(_ -> Reply.of(total.get()));
+  }
+
+  private static Uni<KeyCount> count(Session session, KeyRange range) {
+    long millis = session.clock().timeoutMillis(false);
+    var query =
+        new KeyCursor.Query(
+            new Level("", "", range), Optional.empty(), Integer.MAX_VALUE, false, millis, false);
+    KeyCursor keys = session.keys().list(session.caller(), query);
+    return Uni.createFrom().deferred(keys::count).onTermination().invoke(keys::close);
   }
 }

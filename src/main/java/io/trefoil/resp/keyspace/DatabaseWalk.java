@@ -39,6 +39,7 @@ final class DatabaseWalk {
   /// How far a walk has come.
   record Position(boolean isEscaped, Optional<Key> after) {
     static final Position START = new Position(false, Optional.empty());
+    static final Position ESCAPED = new Position(true, Optional.empty());
   }
 
   /// A walk over all names.
