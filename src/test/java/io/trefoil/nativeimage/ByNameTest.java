@@ -41,12 +41,6 @@ class ByNameTest {
           "lua.Sandbox.callbacks -> Lookup.findStatic",
           // Registered by LuaLibraryFeature.
           "lua.LuaLibrary.packaged -> Class.getResourceAsStream",
-          // The builder registers names that are constants. If it did not, the client would use
-          // platform threads.
-          "client.http.Threads$Virtual.find -> Class.forName",
-          "client.http.Threads$Virtual.find -> Class.getMethod",
-          "client.http.Threads$Virtual.find -> Method.invoke",
-          "client.http.Threads.isCallerVirtual -> Method.invoke",
           // An application registers its own classes. The command line stores no objects.
           "client.ValueCodec.decode -> ObjectReader.readValue",
           "client.ValueCodec.encode -> ObjectMapper.writeValueAsBytes",
