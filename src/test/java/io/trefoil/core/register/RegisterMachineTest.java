@@ -230,6 +230,20 @@ class RegisterMachineTest {
     assertEquals(Optional.of("b"), read(2), "once seen, it stays");
   }
 
+  /// Node 1 has no measurement of node 2, and so expects its answer only after the read's deadline.
+  @Test
+  void aReadWithoutAgreementDoesNotSpendAllItsTimeOnASlowVoter() {
+    write(0, put("a"));
+    network.propose(3, put("b"));
+    network.deliver(f -> !(f.message() instanceof Accept));
+    network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
+    network.packets.clear();
+    network.site(3).crash();
+    long get = network.ask(1, Request.of(get()).within(90));
+    network.run(100, f -> to(f) != 2 && from(f) != 2);
+    assertEquals(Optional.of("b"), found(get));
+  }
+
   @Test
   void withoutAQuorumNothingIsDoneAndTheMissingAreNamed() {
     network.hide(1);
