@@ -17,6 +17,7 @@ END
   settle
   load_records value
   start_shop
+  use_shop first
 
   step "applies them again under load; nothing may change"
   before=$(versions)
@@ -99,7 +100,6 @@ END
   tar -C "$shop" -cf - quarkus-run.jar app lib quarkus -C "$here/e2e" Post.java |
     k exec -i shop -- sh -c 'tar -xf - && javac Post.java && : >start'
   k wait --for=condition=ready pod/shop --timeout="$timeout"
-  use_shop first
 }
 
 # Registers a user, which writes a key, and reads that key back.
