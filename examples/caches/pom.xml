@@ -71,6 +71,8 @@
         <configuration>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+            <!-- Quarkus resolves dependencies in the tests' JVM. Maven's parallel collector can hang there. -->
+            <aether.dependencyCollector.impl>df</aether.dependencyCollector.impl>
           </systemPropertyVariables>
         </configuration>
       </plugin>
