@@ -215,14 +215,18 @@ class RegisterMachineTest {
     assertEquals(Optional.of("b"), read(3));
   }
 
-  @Test
-  void aReadWithoutAgreementFinishesWhatWasHalfDone() {
+  private void crashWhenOnlyNode0HasAcceptedB() {
     write(0, put("a"));
     network.propose(3, put("b"));
     network.deliver(f -> !(f.message() instanceof Accept));
     network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
     network.packets.clear();
     network.site(3).crash();
+  }
+
+  @Test
+  void aReadWithoutAgreementFinishesWhatWasHalfDone() {
+    crashWhenOnlyNode0HasAcceptedB();
     long get = network.ask(1, get());
     network.run(500, f -> to(f) != 2 && from(f) != 2);
     assertEquals(Optional.of("b"), found(get));
@@ -233,12 +237,7 @@ class RegisterMachineTest {
   /// Node 1 has no measurement of node 2, and so expects its answer only after the read's deadline.
   @Test
   void aReadWithoutAgreementDoesNotSpendAllItsTimeOnASlowVoter() {
-    write(0, put("a"));
-    network.propose(3, put("b"));
-    network.deliver(f -> !(f.message() instanceof Accept));
-    network.deliver(f -> f.message() instanceof Accept && to(f) == 0);
-    network.packets.clear();
-    network.site(3).crash();
+    crashWhenOnlyNode0HasAcceptedB();
     long get = network.ask(1, Request.of(get()).within(90));
     network.run(100, f -> to(f) != 2 && from(f) != 2);
     assertEquals(Optional.of("b"), found(get));
