@@ -111,6 +111,8 @@
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             <quarkus.http.test-port>0</quarkus.http.test-port>
+            <!-- Quarkus resolves dependencies in the tests' JVM. Maven's parallel collector can hang there. -->
+            <aether.dependencyCollector.impl>df</aether.dependencyCollector.impl>
             <!-- There it starts sooner. The example uses the server in the kit. -->
             <trefoil.testkit.server>${project.basedir}/../../target/quarkus-app</trefoil.testkit.server>
           </systemPropertyVariables>
