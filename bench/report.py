@@ -136,7 +136,7 @@ def headline(results: dict[str, Any]) -> str:
     rows, conditions = results["clients"]["rows"], results["clients"]["conditions"]
     stores = {"jar": "Trefoil on the JVM", "native": "Trefoil, native executable", "etcd": conditions.split(",")[0]}
     columns = {"read": "reads", "write": "writes", "transfer-function": "transfers"}
-    lines = [[name, *(f"{round(rows[label][store]['rate'], -2):,.0f}" for label in columns)]
+    lines = [[name, *(f"{round(rows[label][store]['rate'], -1):,.0f}" for label in columns)]
              for store, name in stores.items() if store in rows["read"]]
     return f"\n\n{markdown(['operations per second', *columns.values()], lines)}\n\n"
 
