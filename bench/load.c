@@ -263,7 +263,8 @@ static void resp_ask(Connection *c) {
 }
 
 static const char *resp_cause(const char *error) {
-  return !strncmp(error, "-TRYAGAIN", 9) ? REFUSED : !strncmp(error, "-UNKNOWN", 8) ? UNKNOWN : "error reply";
+  if (!strncmp(error, "-TRYAGAIN", 9) || !strncmp(error, "-NOTDONE", 8)) return REFUSED;
+  return !strncmp(error, "-UNKNOWN", 8) ? UNKNOWN : "error reply";
 }
 
 static bool resp_answer(Connection *c) {

@@ -74,8 +74,8 @@ def measure(cluster, client):
 def send(cluster, load, seconds=math.inf, during=None):
     """Runs load.c for some seconds, or during a function, or until it has filled the keys.
 
-    Returns operations, rate, whole_rate (requests or pipelines a second without any failure), refused_rate (429 or
-    TRYAGAIN), p99_ms, failed, and failures (operations by their cause, refusals included).
+    Returns operations, rate, whole_rate (requests or pipelines a second without any failure), refused_rate (429,
+    TRYAGAIN or NOTDONE), p99_ms, failed, and failures (operations by their cause, refusals included).
     """
     protocol = load.protocol or cluster.protocol
     arguments = load._asdict() | dict(protocol=protocol, seconds=seconds, nodes=load.nodes or len(cluster.nodes),

@@ -13,7 +13,7 @@ Cases that load_of does not describe:
 Figures, in which each operation of a batch or a pipeline counts:
   rate, p99_ms      of the operations that succeeded
   whole_rate        batches in which every operation succeeded
-  refused_rate      429 or TRYAGAIN
+  refused_rate      429, TRYAGAIN or NOTDONE
   unknown           the outcome 'unknown', or UNKNOWN
   client_timeouts   no response within TIMEOUT
   quota_share       the CPU time of the busiest node that has a quota
