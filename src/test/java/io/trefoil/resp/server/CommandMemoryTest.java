@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.memory.Allowance;
 import io.trefoil.resp.RawResp;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,6 +50,7 @@ class CommandMemoryTest extends TestPort {
   }
 
   @Test
+  @Tag("slow")
   void theCacheOfScriptsIsLimited() throws IOException {
     RawResp client = start();
     Allowance cache = services.memory().scripts();

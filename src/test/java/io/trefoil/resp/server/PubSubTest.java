@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,7 @@ class PubSubTest extends TestPort {
 
   /// With a copy for each pattern, this would need 200 MiB, and the budget has 40.
   @Test
+  @Tag("slow")
   void aMessageIsHeldOnceHoweverManyReceiveIt() throws IOException {
     RawResp publisher = start();
     List<RawResp> subscribers = new ArrayList<>();
