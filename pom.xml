@@ -78,8 +78,8 @@
     <argLine/>
     <!-- RocksDB loads a native library, protobuf reads memory: both by intention. -->
     <trefoil.jvm-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</trefoil.jvm-flags>
-    <!-- Large pages, where the system has them. -->
-    <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</trefoil.test-flags>
+    <!-- Large pages, where the system has them, a node's object headers, and no collections just because classes are loaded. -->
+    <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=512m</trefoil.test-flags>
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
     <!-- @QuarkusTest brings this tag. -->
@@ -1130,7 +1130,7 @@
                 </goals>
                 <configuration>
                   <!-- Time is virtual here, so pauses do not matter. Little inlining makes the compiler finish sooner. -->
-                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -XX:+UseCompactObjectHeaders -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
+                  <argLine>@{argLine} ${trefoil.jvm-flags} ${trefoil.test-flags} -XX:+UseParallelGC -Xms1g -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -Dprod.mode.tests</argLine>
                   <groups>simulation</groups>
                   <excludedGroups>${trefoil.quarkus-tag},${trefoil.excluded-tags}</excludedGroups>
                   <systemPropertyVariables>
