@@ -123,12 +123,10 @@ class LauncherTest {
 
   @Test
   void aCommandDoesNotWaitForEverForAnotherBuild() throws Exception {
-    script("bin/flock", "exit 1");
-    script("bin/sleep", "");
-    String path = home.resolve("bin") + ":" + System.getenv("PATH");
+    String stubs = "flock() { false; }; sleep() { :; }; export -f flock sleep; ";
     String launcher = home.resolve("trefoil").toString();
 
-    String said = said(List.of("env", "PATH=" + path, "bash", "-c", "! \"$0\" local", launcher));
+    String said = said(List.of("bash", "-c", stubs + "! \"$0\" local", launcher));
 
     assertEquals(30, said.lines().filter(line -> line.contains("waiting for")).count(), said);
     assertTrue(said.contains("has not ended in 30 minutes; its log is "), said);
