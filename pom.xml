@@ -78,7 +78,8 @@
     <argLine/>
     <!-- RocksDB loads a native library, protobuf reads memory: both by intention. -->
     <trefoil.jvm-flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</trefoil.jvm-flags>
-    <!-- Large pages, where the system has them, a node's object headers, and no collections just because classes are loaded. -->
+    <!-- Large pages, where the system has them. Object headers are compact, as in a node.
+         With a large MetaspaceSize, loading classes starts no garbage collection. -->
     <trefoil.test-flags>-XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=512m</trefoil.test-flags>
     <!-- For tests that end before the second compiler's code would pay. -->
     <trefoil.short-test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</trefoil.short-test-flags>
