@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -194,7 +195,8 @@ class JavaClientTest {
   @Test
   void everyKindOfUpdateKeepsTheExpiryAndUnknownFields() {
     String key = "java/login";
-    store.put(key, Map.of("visits", 0, "address", "here"), PLAIN.ttl(Duration.ofHours(1)));
+    Value first = Value.of("{\"visits\":0,\"address\":\"here\"}", "application/login+json");
+    store.put(key, first, PLAIN.ttl(Duration.ofHours(1)));
     Optional<Instant> expires = store.get(key).orElseThrow().expires();
     Function<Optional<Login>, Login> visit = old -> new Login(old.orElseThrow().visits() + 1);
 
@@ -213,6 +215,7 @@ class JavaClientTest {
 
     Entry last = store.get(key).orElseThrow();
     assertEquals("{\"visits\":5,\"address\":\"here\"}", last.text());
+    assertEquals(first.contentType(), last.contentType());
     assertEquals(expires, last.expires());
     store.update(key, Login.class, visit, PLAIN.ttl(Duration.ofDays(1)));
     assertTrue(store.get(key).flatMap(Entry::expires).orElseThrow().isAfter(expires.orElseThrow()));
@@ -342,6 +345,50 @@ class JavaClientTest {
         List.of(more, more),
         store.list("java/typed/", Order.class).map(TypedEntry::value).toList());
     assertEquals(Optional.empty(), store.get("java/typed/3", Order.class));
+  }
+
+  record Page<T>(List<T> items) {}
+
+  @Test
+  void aGenericTypeIsReadWhereverAClassIs() throws InterruptedException {
+    Class<Page<Order>> pages = Trefoil.typeOf(new TypeReference<>() {});
+    String key = "java/pages/1";
+    Page<Order> page = new Page<>(List.of(new Order("tea", 1)));
+    BlockingQueue<Optional<Page<Order>>> changes = new LinkedBlockingQueue<>();
+    store.watch(key, pages, (_, value) -> changes.add(value));
+    store.put(key, page);
+
+    assertEquals(Optional.of(page), changes.poll(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS));
+    assertEquals(Optional.of(page), store.async().get(key, pages).join());
+    assertEquals(Map.of(key, page), store.getAll(List.of(key), pages));
+    assertEquals(List.of(page), store.list(key, pages).map(TypedEntry::value).toList());
+    assertEquals(page, store.update(key, pages, Optional::orElseThrow));
+    assertEquals(Optional.of(page), store.transaction(tx -> tx.get(key, pages)));
+    try (var map = store.liveMap(key, pages)) {
+      assertEquals(page, map.get(key));
+    }
+  }
+
+  @Test
+  void aTransactionChangesOnlyWhatItsFunctionChanged() {
+    Class<List<Order>> orders = Trefoil.typeOf(new TypeReference<>() {});
+    String tea = "{\"item\":\"tea\",\"x\":1.0}";
+    store.put("java/edited", Value.of("[{\"x\":1},{\"x\":2}," + tea + "]", "text/json"));
+    store.put("java/html", Value.of("<p>", "text/html"));
+
+    store.transaction(
+        tx -> {
+          List<Order> list = tx.get("java/edited", orders).orElseThrow();
+          list.removeFirst();
+          tx.put("java/edited", list);
+          tx.put("java/edited", list.subList(1, 2));
+          tx.put("java/html", tx.get("java/html").orElseThrow().text() + "a");
+          return null;
+        });
+
+    assertEquals(
+        Optional.of(Value.of("[" + tea + "]", "text/json")), store.get("java/edited", Value.class));
+    assertEquals(Optional.of(Value.of("<p>a", "text/html")), store.get("java/html", Value.class));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.trefoil.WaitLimit;
 import io.trefoil.client.HeldLock;
+import io.trefoil.client.NotDoneException;
 import io.trefoil.client.Operation;
 import io.trefoil.client.Outcome;
 import io.trefoil.client.RefusedException;
@@ -123,6 +124,45 @@ class JavaTransactionsTest {
     assertTrue(store.get(a).orElseThrow().expires().isPresent());
     assertEquals(Optional.empty(), store.get(b));
     assertThrows(IllegalStateException.class, () -> ended.put(a, "late"));
+  }
+
+  @Test
+  void aFunctionNeedsOneOperationForEachKey() {
+    store.transaction(
+        tx -> {
+          IntStream.range(0, 600).forEach(i -> tx.add(a + i, 1));
+          IntStream.range(10, 40).forEach(i -> tx.put(b, (i + "").repeat(25_000)));
+          return null;
+        });
+    assertEquals("1", text(a + 599));
+    assertEquals("39".repeat(25_000), text(b));
+
+    Executable tooMany =
+        () ->
+            store.transaction(
+                tx -> {
+                  IntStream.range(0, 1_000).forEach(i -> tx.put(a + i, ""));
+                  return tx.get(b);
+                });
+    String message = assertThrows(NotDoneException.class, tooMany).getMessage();
+    assertTrue(message.contains("1001 keys, and each key that it reads"), message);
+    store.deletePrefix(a);
+  }
+
+  @Test
+  void theLastWriteOfAKeyHasTheExpiryThatAllWouldGive() {
+    store.put(a, "1", PLAIN.ttl(HOUR));
+    store.transaction(tx -> tx.add(a, 1) + tx.add(b, 1, PLAIN.ttl(HOUR)) + tx.add(b, 1));
+    assertTrue(store.get(a).orElseThrow().expires().isPresent());
+    assertTrue(store.get(b).orElseThrow().expires().isPresent());
+    store.transaction(
+        tx -> {
+          tx.get(a).ifPresent(_ -> tx.delete(a));
+          tx.put(b, "1");
+          return tx.add(a, 1) + tx.add(b, 1, PLAIN.ttl(HOUR));
+        });
+    assertEquals(Optional.empty(), store.get(a).orElseThrow().expires());
+    assertEquals(Optional.empty(), store.get(b).orElseThrow().expires());
   }
 
   @Test

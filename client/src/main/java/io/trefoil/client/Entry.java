@@ -17,9 +17,9 @@ public record Entry(String key, Value value, String version, Optional<Instant> e
     return value.bytes();
   }
 
-  /** The value, read as UTF-8. */
+  /** See {@link Value#text}. */
   public String text() {
-    return value.text();
+    return value.textOf(key);
   }
 
   /** The media type of the value. */

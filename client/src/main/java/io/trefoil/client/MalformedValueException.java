@@ -2,10 +2,11 @@ package io.trefoil.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
+import java.lang.reflect.Type;
 
 /**
- * A key's value cannot be read as the requested type, or an update as that type would lose some of
- * its fields. The cause says why.
+ * A key's value cannot be read as the requested type, or an update as that type would lose a part
+ * of it. The cause says why.
  */
 public final class MalformedValueException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -15,11 +16,10 @@ public final class MalformedValueException extends RuntimeException {
   /**
    * @param use {@code read} or {@code updated}
    */
-  MalformedValueException(String key, String use, Class<?> type, IOException cause) {
+  MalformedValueException(String key, String use, Type type, IOException cause) {
     super(
-        "the value of '"
-            + key
-            + "' cannot be "
+        (key.isEmpty() ? "a value" : "the value of '" + key + "'")
+            + " cannot be "
             + use
             + " as "
             + type.getTypeName()
@@ -31,7 +31,7 @@ public final class MalformedValueException extends RuntimeException {
     this.key = key;
   }
 
-  /** The key that has the value. */
+  /** The key that has the value; empty text after {@link Value#text}. */
   public String key() {
     return key;
   }

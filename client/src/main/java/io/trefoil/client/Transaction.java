@@ -1,17 +1,20 @@
 package io.trefoil.client;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the function of {@link Trefoil#transaction(Function)} reads and writes through. The first
@@ -25,16 +28,19 @@ public final class Transaction {
   private final Trefoil store;
   private final Deadline deadline;
   private final Map<String, Optional<Entry>> read = new LinkedHashMap<>();
-  private final Map<String, Optional<Value>> written = new HashMap<>();
-  private final List<Operation<?>> writes = new ArrayList<>();
 
-  /** The keys that the function has read, with the classes as which it has read them. */
-  private final Map<String, List<Class<?>>> readAs = new HashMap<>();
+  /** The last write of each key, which alone is sent. */
+  private final Map<String, Write> written = new LinkedHashMap<>();
 
-  /** The keys that were read or written with an expiry. */
-  private final Set<String> expiring = new HashSet<>();
+  /** The keys that the function has read, with the objects that it got, the latest first. */
+  private final Map<String, Deque<Edit<?>>> edits = new HashMap<>();
 
   private boolean isOver;
+
+  /**
+   * @param value empty for a deletion
+   */
+  private record Write(Optional<Value> value, WriteOptions expiry) {}
 
   Transaction(Trefoil store, Deadline deadline) {
     this.store = store;
@@ -48,13 +54,11 @@ public final class Transaction {
    */
   public Optional<Value> get(String key) {
     requireRunning();
-    readAs.putIfAbsent(key, new ArrayList<>());
-    if (written.containsKey(key)) {
-      return written.get(key);
-    }
-    Optional<Entry> found = read.computeIfAbsent(key, store.until(deadline)::get);
-    found.flatMap(Entry::expires).ifPresent(any -> expiring.add(key));
-    return found.map(Entry::value);
+    edits.putIfAbsent(key, new ArrayDeque<>());
+    Write write = written.get(key);
+    return write != null
+        ? write.value
+        : read.computeIfAbsent(key, store.until(deadline)::get).map(Entry::value);
   }
 
   /**
@@ -62,43 +66,55 @@ public final class Transaction {
    * Trefoil#get(String,Class)}.
    */
   public <T> Optional<T> get(String key, Class<T> type) {
-    Optional<T> object = get(key).map(value -> store.codec.decode(key, value, type));
-    requireNonNull(readAs.get(key)).add(type);
-    return object;
+    Optional<Edit<T>> edit = get(key).map(value -> new Edit<>(store.codec, key, value, type));
+    edit.ifPresent(requireNonNull(edits.get(key))::push);
+    return edit.map(it -> it.object);
   }
 
   /**
-   * Writes a value. If the function has read the key, this is an {@link
-   * Trefoil#update(String,Class,Function) update}: the key keeps its expiry, and the JSON fields
-   * that the class which was read does not know. To replace all that, {@link #delete} the key
-   * first.
+   * Writes a value. If the function has read the key, the key keeps its expiry. If it has read the
+   * key as this value's class, this is an {@link Trefoil#update(String,Class,Function) update},
+   * which changes only what differs. To replace everything, {@link #delete} the key first.
    */
   public void put(String key, Object value) {
-    WriteOptions plain = WriteOptions.defaults();
-    boolean keeps = readAs.containsKey(key) && expiring.contains(key);
-    put(key, encode(key, value), keeps ? plain.keepTtl() : plain);
+    WriteOptions expiry = edits.containsKey(key) ? keptExpiry(key) : WriteOptions.defaults();
+    write(key, Optional.of(encode(key, value)), expiry);
   }
 
   /** Like {@link #put(String,Object)}, but the value expires this long after the commit. */
   public void put(String key, Object value, Duration ttl) {
-    put(key, encode(key, value), WriteOptions.defaults().ttl(ttl));
+    write(key, Optional.of(encode(key, value)), WriteOptions.defaults().ttl(ttl));
   }
 
+  private WriteOptions keptExpiry(String key) {
+    if (written.containsKey(key)) {
+      return written.get(key).expiry;
+    }
+    boolean expires = read.getOrDefault(key, Optional.empty()).flatMap(Entry::expires).isPresent();
+    return expires ? WriteOptions.defaults().keepTtl() : WriteOptions.defaults();
+  }
+
+  /** A key that was read without a class counts as read as text and as bytes. */
   private Value encode(String key, Object value) {
-    return readAs.getOrDefault(key, List.of()).stream()
-        .filter(type -> type.isInstance(value))
+    Deque<Edit<?>> earlier = edits.get(key);
+    Value current = earlier == null ? null : get(key).orElse(null);
+    if (earlier == null || current == null) {
+      return store.encode(value);
+    }
+    if (earlier.isEmpty() && ValueCodec.isPlain(value.getClass())) {
+      return new Edit<>(store.codec, key, current, Value.class).write(value);
+    }
+    return earlier.stream()
+        .filter(edit -> edit.object == value)
         .findFirst()
-        .flatMap(type -> get(key).map(old -> store.codec.encodeUpdate(key, old, type, value)))
+        .or(() -> earlier.stream().filter(edit -> edit.fits(value)).findFirst())
+        .map(edit -> edit.on(current).write(value))
         .orElseGet(() -> store.encode(value));
-  }
-
-  private void put(String key, Value value, WriteOptions options) {
-    write(Operation.put(key, value).with(options), Optional.of(value));
   }
 
   /** Deletes the key's value, if it has one. */
   public void delete(String key) {
-    write(Operation.delete(key), Optional.empty());
+    write(key, Optional.empty(), WriteOptions.defaults());
   }
 
   /**
@@ -123,9 +139,8 @@ public final class Transaction {
       throw store.refused(
           "out-of-bounds", "the sum for " + key + ", " + sum + ", is out of bounds");
     }
-    write(
-        Operation.add(key, amount).with(options),
-        Optional.of(Value.of(Long.toString(sum), "text/plain")));
+    WriteOptions expiry = get(key).isPresent() ? keptExpiry(key) : options.onlyTtl();
+    write(key, Optional.of(Value.of(Long.toString(sum), "text/plain")), expiry);
     return sum;
   }
 
@@ -137,19 +152,39 @@ public final class Transaction {
     }
   }
 
-  /** For each key that was read, a check that it has not changed. */
-  List<Operation<Void>> checks() {
-    return read.keySet().stream()
-        .map(
-            key ->
-                requireNonNull(read.get(key))
-                    .map(entry -> Operation.checkVersion(key, entry.version()))
-                    .orElseGet(() -> Operation.checkAbsent(key)))
+  Set<String> writtenKeys() {
+    return written.keySet();
+  }
+
+  /**
+   * One operation for each key, which requires that the key is still as it was read.
+   *
+   * @param withWrites false to check the reads only
+   */
+  List<Operation<?>> operations(boolean withWrites) {
+    Set<String> keys = new LinkedHashSet<>(read.keySet());
+    keys.addAll(withWrites ? written.keySet() : Set.of());
+    return keys.stream()
+        .<Operation<?>>map(key -> operation(key, withWrites ? written.get(key) : null))
         .toList();
   }
 
-  List<Operation<?>> writes() {
-    return writes;
+  private Operation<?> operation(String key, @Nullable Write write) {
+    Optional<String> version = versionRead(key);
+    boolean wasAbsent = version.equals(Optional.of(""));
+    if (write == null || write.value.isEmpty() && wasAbsent) {
+      return wasAbsent
+          ? Operation.checkAbsent(key)
+          : Operation.checkVersion(key, version.orElseThrow());
+    }
+    return write
+        .value
+        .map(value -> Operation.put(key, value))
+        .orElseGet(() -> Operation.delete(key))
+        .with(
+            wasAbsent
+                ? write.expiry.ifAbsent()
+                : version.map(write.expiry::ifVersion).orElse(write.expiry));
   }
 
   /**
@@ -161,7 +196,8 @@ public final class Transaction {
 
   private long sum(String key, long amount) {
     try {
-      return Math.addExact(Long.parseLong(get(key).map(Value::text).orElse("0").strip()), amount);
+      String text = get(key).map(value -> new String(value.bytes(), US_ASCII)).orElse("0");
+      return Math.addExact(Long.parseLong(text.strip()), amount);
     } catch (NumberFormatException e) {
       throw store.refused("not-a-number", "the value of " + key + " is not a whole number");
     } catch (ArithmeticException e) {
@@ -169,13 +205,9 @@ public final class Transaction {
     }
   }
 
-  private void write(Operation<?> operation, Optional<Value> result) {
+  private void write(String key, Optional<Value> value, WriteOptions expiry) {
     requireRunning();
-    if (operation.options.fields.containsKey("ttl")) {
-      expiring.add(operation.key());
-    }
-    writes.add(operation);
-    written.put(operation.key(), result);
+    written.put(Operation.checked(key), new Write(value, expiry));
   }
 
   private void requireRunning() {

@@ -1,6 +1,5 @@
 package io.trefoil.client;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,12 +50,12 @@ final class TransactionLoop {
         } catch (Throwable thrown) {
           // The function may have seen half of another transaction. Its exception counts only if
           // its reads were consistent.
-          if (commit(transaction, List.of())) {
+          if (commit(transaction, false)) {
             throw thrown;
           }
           continue;
         }
-        if (commit(transaction, transaction.writes())) {
+        if (commit(transaction, true)) {
           return result;
         }
       }
@@ -64,16 +63,15 @@ final class TransactionLoop {
   }
 
   /** Checks the reads and does the writes. Returns false if the function must run again. */
-  private boolean commit(Transaction transaction, List<Operation<?>> writes) {
-    List<Operation<?>> operations = new ArrayList<>(transaction.checks());
-    int checks = operations.size();
-    if (checks <= 1 && writes.isEmpty() && options.fence.isEmpty()) {
+  private boolean commit(Transaction transaction, boolean withWrites) {
+    List<Operation<?>> operations = transaction.operations(withWrites);
+    List<String> writes = withWrites ? List.copyOf(transaction.writtenKeys()) : List.of();
+    if (operations.size() <= 1 && writes.isEmpty() && options.fence.isEmpty()) {
       return true; // One read is consistent by itself.
     }
-    if (!takeTurn(writes.stream().map(Operation::key).toList())) {
+    if (!takeTurn(writes)) {
       return false;
     }
-    operations.addAll(writes);
     try {
       List<Outcome<Object>> outcomes = Transactions.run(store.until(deadline), operations, options);
       pace(transaction, operations, outcomes);
@@ -81,8 +79,8 @@ final class TransactionLoop {
     } catch (RefusedException e) {
       List<String> changed =
           e.failedOperations().stream()
-              .filter(each -> each.index() < checks)
               .map(FailedOperation::key)
+              .filter(key -> transaction.versionRead(key).isPresent())
               .toList();
       if (changed.isEmpty()) {
         throw e;
@@ -96,7 +94,25 @@ final class TransactionLoop {
         turn.backOff(System.nanoTime() - attemptBegun);
       }
       return false;
+    } catch (NotDoneException e) {
+      throw e.problem().name().equals("bad-request") ? withCount(e.problem(), operations) : e;
     }
+  }
+
+  /** The node speaks of a list of operations, which the caller has never seen. */
+  private static NotDoneException withCount(RequestProblem problem, List<?> operations) {
+    String count =
+        " The function used %d keys, and each key that it reads or writes is one operation."
+            .formatted(operations.size());
+    return new NotDoneException(
+        new RequestProblem(
+            problem.name(),
+            problem.status(),
+            problem.outcome(),
+            problem.detail() + count,
+            problem.retryAfter(),
+            problem.endpoint(),
+            problem.document()));
   }
 
   /** Returns false if it had to wait, after which earlier reads are probably stale. */

@@ -1,5 +1,6 @@
 package io.trefoil.client;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Problems;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * TrefoilBuilder#objectMapper}; if that fails, the call throws {@link IllegalArgumentException}.
  * The methods that take a {@code Class} do the reverse, and throw {@link MalformedValueException}
  * if a value does not fit it, or {@link IllegalArgumentException} if Jackson cannot create that
- * class at all.
+ * class at all. For a generic type, give them the result of {@link #typeOf}.
  *
  * <h2>Errors</h2>
  *
@@ -100,6 +102,25 @@ public final class Trefoil implements AutoCloseable {
   /** Returns a builder, for a client with a token, TLS or other settings. */
   public static TrefoilBuilder builder() {
     return new TrefoilBuilder();
+  }
+
+  /**
+   * Returns a token for a generic type, which every method of the client takes in place of a class.
+   * It is not the class of the values, so it is of no use elsewhere.
+   *
+   * <pre>{@code
+   * Class<List<Order>> orders = Trefoil.typeOf(new TypeReference<>() {});
+   * }</pre>
+   *
+   * @throws IllegalArgumentException if the reference does not extend {@code TypeReference}
+   *     directly
+   */
+  @SuppressWarnings("unchecked") // The client never casts with it; see ValueCodec.typeOf.
+  public static <T> Class<T> typeOf(TypeReference<T> type) {
+    if (type.getClass().getSuperclass() != TypeReference.class) {
+      throw new IllegalArgumentException("give the type as new TypeReference<...>() {}");
+    }
+    return (Class<T>) type.getClass();
   }
 
   /**
@@ -323,12 +344,13 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Like {@link #update(String,Function)}, with the values as objects. JSON fields that the class
-   * does not know are kept.
+   * Like {@link #update(String,Function)}, with the values as objects. Only what the function has
+   * changed is written: the value keeps its media type, and every other field its stored JSON,
+   * whether the class knows it or not.
    *
    * @return the object that was written
-   * @throws MalformedValueException also if the function has changed a list so that the unknown
-   *     fields of its elements cannot be placed. Nothing is written then
+   * @throws MalformedValueException also if a new object may be the edited copy of a nested one
+   *     with unknown fields, or if the media type cannot hold the result. Nothing is written then
    */
   public <T> T update(String key, Class<T> type, Function<Optional<T>, T> function) {
     return update(key, type, function, WriteOptions.defaults());
@@ -341,10 +363,10 @@ public final class Trefoil implements AutoCloseable {
     update(
         key,
         found -> {
-          last.set(function.apply(found.map(entry -> decode(entry, type))));
-          return found
-              .map(entry -> codec.encodeUpdate(key, entry.value(), type, last.get()))
-              .orElseGet(() -> encode(last.get()));
+          Optional<Edit<T>> edit = found.map(entry -> new Edit<>(codec, key, entry.value(), type));
+          T next = function.apply(edit.map(it -> it.object));
+          last.set(Objects.requireNonNull(next, "the function of an update returned null"));
+          return edit.map(it -> it.write(next)).orElseGet(() -> encode(next));
         },
         options);
     return last.get();

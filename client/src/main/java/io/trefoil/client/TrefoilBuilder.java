@@ -105,8 +105,9 @@ public final class TrefoilBuilder {
   }
 
   /**
-   * Sets the mapper for typed values. The default has the Jackson modules of the class path, and
-   * ignores unknown fields.
+   * Sets the mapper for typed values. The client uses a copy, which keeps offsets, zones and type
+   * names. The default has the Jackson modules of the class path, writes {@code java.time} as ISO
+   * text, and ignores unknown fields.
    */
   public TrefoilBuilder objectMapper(ObjectMapper own) {
     mapper = Optional.of(own);

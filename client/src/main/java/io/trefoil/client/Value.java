@@ -1,12 +1,17 @@
 package io.trefoil.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.client.http.Json;
-import io.trefoil.client.http.KeyPath;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.hc.core5.http.ContentType;
 
 /**
  * A value: bytes and their media type. Immutable, and compared by content.
@@ -34,13 +39,18 @@ public record Value(byte[] bytes, String contentType) {
   }
 
   /**
-   * Text in UTF-8, with a media type.
+   * Text with a media type, in the charset that this names, or else in UTF-8.
    *
-   * @throws IllegalArgumentException if the text has an unpaired surrogate, which UTF-8 cannot
-   *     encode
+   * @throws IllegalArgumentException if the charset is unknown, or cannot encode the text
    */
   public static Value of(String text, String contentType) {
-    return new Value(KeyPath.utf8(text), contentType);
+    Charset charset = charset(contentType);
+    byte[] bytes = text.getBytes(charset);
+    if (!new String(bytes, charset).equals(text)) {
+      throw new IllegalArgumentException(
+          "a text has half of a surrogate pair, or a character that " + charset + " lacks");
+    }
+    return new Value(bytes, contentType);
   }
 
   /** Bytes, as {@code application/octet-stream}. */
@@ -70,9 +80,58 @@ public record Value(byte[] bytes, String contentType) {
     return bytes.length;
   }
 
-  /** The bytes decoded as UTF-8, whatever the media type. Invalid sequences become U+FFFD. */
+  /**
+   * The bytes as text, in the charset that the media type names, or else in UTF-8.
+   *
+   * @throws MalformedValueException if they are not such text
+   */
   public String text() {
-    return new String(bytes, StandardCharsets.UTF_8);
+    return textOf("");
+  }
+
+  String textOf(String key) {
+    try {
+      return decoded();
+    } catch (IOException e) {
+      throw new MalformedValueException(key, "read", String.class, e);
+    }
+  }
+
+  String decoded() throws IOException {
+    Charset charset = knownCharset();
+    try {
+      return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw new IOException("it is not text in " + charset + "; read its bytes instead", e);
+    }
+  }
+
+  /** The text in UTF-8, which must not be changed. */
+  byte[] utf8() throws IOException {
+    return knownCharset().equals(UTF_8) ? bytes : decoded().getBytes(UTF_8);
+  }
+
+  /** Another text, given in UTF-8, with this media type. */
+  Value withUtf8(byte[] text) throws IOException {
+    try {
+      return knownCharset().equals(UTF_8)
+          ? of(text, contentType)
+          : of(new String(text, UTF_8), contentType);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the charset of " + contentType + " lacks a character of the text", e);
+    }
+  }
+
+  private Charset knownCharset() throws IOException {
+    try {
+      return charset(contentType);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("Java does not know the charset of " + contentType, e);
+    }
+  }
+
+  private static Charset charset(String contentType) {
+    return ContentType.getCharset(ContentType.parse(contentType), UTF_8);
   }
 
   @Override

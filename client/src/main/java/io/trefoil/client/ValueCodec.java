@@ -1,179 +1,188 @@
 package io.trefoil.client;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Converts between values and the application's objects; see "Typed values" in {@link Trefoil}. */
 final class ValueCodec {
   private final Supplier<ObjectMapper> mapper;
+  private final Map<Class<?>, Map<String, String>> names = new ConcurrentHashMap<>();
 
-  /** The default mapper is created when it is first needed, because that is slow. */
-  private static final class Default {
-    static final ObjectMapper MAPPER =
-        new ObjectMapper()
-            .findAndRegisterModules()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
-  }
-
-  /** Keeps all digits of a number, whatever the application's mapper does with them. */
-  private static final class Exact {
-    static final ObjectMapper MAPPER =
-        new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
-  }
+  /** JSON, and the Java objects in it by the position behind their opening bracket. */
+  record Traced(byte[] json, Map<Integer, Object> sources) {}
 
   ValueCodec(Optional<ObjectMapper> own) {
-    mapper = () -> own.orElseGet(() -> Default.MAPPER);
+    Optional<ObjectMapper> adapted = own.map(Mappers::adapted);
+    mapper = () -> adapted.orElseGet(() -> Mappers.Default.MAPPER);
+  }
+
+  /** Whether this class is stored without JSON. */
+  static boolean isPlain(Class<?> type) {
+    return type == Value.class || type == String.class || type == byte[].class;
+  }
+
+  /** The class itself, or the generic type that a class from {@link Trefoil#typeOf} stands for. */
+  static Type typeOf(Class<?> type) {
+    return type.getSuperclass() == TypeReference.class
+            && type.getGenericSuperclass() instanceof ParameterizedType reference
+        ? reference.getActualTypeArguments()[0]
+        : type;
+  }
+
+  Class<?> rawClass(Class<?> type) {
+    return typeOf(type) instanceof Class<?> plain
+        ? plain
+        : mapper.get().constructType(typeOf(type)).getRawClass();
   }
 
   Value encode(Object object) {
     Objects.requireNonNull(object, "a value cannot be null; delete the key instead");
-    if (object instanceof Value value) {
-      return value;
-    }
-    if (object instanceof String text) {
-      return Value.of(text);
-    }
-    if (object instanceof byte[] bytes) {
-      return Value.of(bytes);
-    }
     try {
-      return Value.of(mapper.get().writeValueAsBytes(object), "application/json");
+      return switch (object) {
+        case Value value -> value;
+        case String text -> Value.of(text);
+        case byte[] bytes -> Value.of(bytes);
+        default -> Value.of(mapper.get().writeValueAsBytes(object), "application/json");
+      };
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "a " + object.getClass().getName() + " cannot be written as JSON: " + e.getMessage(), e);
+      throw unwritable(object, e);
     }
   }
 
-  /**
-   * Encodes an object that replaces a stored value which was read as {@code type}. The fields that
-   * this class does not know are carried over.
-   *
-   * @throws MalformedValueException if that is impossible
-   */
-  Value encodeUpdate(String key, Value stored, Class<?> type, Object object) {
-    Value plain = encode(object);
-    if (object instanceof Value || object instanceof String || object instanceof byte[]) {
-      return plain;
-    }
-    try {
-      Value known = rewritten(key, stored, type);
-      if (Arrays.equals(known.bytes(), stored.bytes()) || !tree(stored).isContainerNode()) {
-        return plain;
-      }
-      JsonNode next = tree(plain);
-      var unknown = UnknownFields.find(tree(stored), tree(known), next);
-      if (unknown.isEmpty()) {
-        return plain;
-      }
-      List<UnknownFields.Field> all = unknown.values().stream().flatMap(List::stream).toList();
-      if (!addIfIgnored(all, next, type)) {
-        for (List<UnknownFields.Field> fields : unknown.values()) {
-          addIfIgnored(fields, next, type);
-        }
-      }
-      return value(next);
-    } catch (IOException e) {
-      throw new MalformedValueException(key, "updated", type, e);
-    }
-  }
-
-  /**
-   * Adds fields to a document, unless the class would read them. It writes an alias under another
-   * name, so the alias only seems unknown, and its old value would override the new one. Fields
-   * that differ each time that the class writes them are not compared.
-   */
-  private boolean addIfIgnored(List<UnknownFields.Field> fields, JsonNode next, Class<?> type)
-      throws IOException {
-    Value before = value(next);
-    Map<String, List<String>> given = JsonLeaves.of(next);
-    fields.forEach(field -> field.owner().set(field.name(), field.value()));
-    Map<String, List<String>> with = leavesAsRead(value(next), type);
-    Map<String, List<String>> without = leavesAsRead(before, type);
-    boolean isIgnored =
-        with.keySet().equals(without.keySet())
-            && without.entrySet().stream()
-                .filter(given.entrySet()::contains)
-                .allMatch(with.entrySet()::contains);
-    if (!isIgnored) {
-      fields.forEach(field -> field.owner().remove(field.name()));
-    }
-    return isIgnored;
-  }
-
-  private Map<String, List<String>> leavesAsRead(Value value, Class<?> type) throws IOException {
-    try {
-      return JsonLeaves.of(tree(rewritten("", value, type)));
-    } catch (MalformedValueException | IllegalArgumentException e) {
-      return Map.of();
-    }
-  }
-
-  private Value rewritten(String key, Value value, Class<?> type) {
-    return encode(decode(key, value, type));
-  }
-
-  private JsonNode tree(Value value) throws IOException {
-    try (JsonParser parser = mapper.get().createParser(value.bytes())) {
-      return Exact.MAPPER.readTree(parser);
-    }
-  }
-
-  private Value value(JsonNode tree) throws IOException {
+  Traced trace(Object object) {
     var bytes = new ByteArrayOutputStream();
-    try (JsonGenerator generator = mapper.get().createGenerator(bytes)) {
-      Exact.MAPPER.writeTree(generator, tree);
+    Map<Integer, Object> sources = new HashMap<>();
+    try (JsonGenerator json =
+        new JsonGeneratorDelegate(mapper.get().createGenerator(bytes), false) {
+          @Override
+          public void writeStartObject(Object source) throws IOException {
+            super.writeStartObject(source);
+            sources.put(bytes.size() + getOutputBuffered(), source);
+          }
+
+          @Override
+          public void writeStartObject(Object source, int size) throws IOException {
+            writeStartObject(source);
+          }
+
+          @Override
+          public void writeStartArray(Object source) throws IOException {
+            super.writeStartArray(source);
+            sources.put(bytes.size() + getOutputBuffered(), source);
+          }
+
+          @Override
+          public void writeStartArray(Object source, int size) throws IOException {
+            writeStartArray(source);
+          }
+        }) {
+      mapper.get().writeValue(json, object);
+    } catch (IOException e) {
+      throw unwritable(object, e);
     }
-    return Value.of(bytes.toByteArray(), "application/json");
+    return new Traced(bytes.toByteArray(), sources);
   }
 
+  private static IllegalArgumentException unwritable(Object object, IOException cause) {
+    return new IllegalArgumentException(
+        "a " + object.getClass().getName() + " cannot be written as JSON: " + cause.getMessage(),
+        cause);
+  }
+
+  @SuppressWarnings("unchecked") // The type may stand for a generic one, so it cannot cast.
   <T> T decode(String key, Value value, Class<T> type) {
-    if (type == Value.class) {
-      return type.cast(value);
-    }
-    if (type == String.class) {
-      return type.cast(value.text());
-    }
-    if (type == byte[].class) {
-      return type.cast(value.bytes());
-    }
+    Type wanted = typeOf(type);
     try {
-      T object =
+      return (T)
+          (wanted == Value.class
+              ? value
+              : wanted == byte[].class
+                  ? value.bytes()
+                  : wanted == String.class ? value.decoded() : read(value.utf8(), wanted));
+    } catch (InvalidDefinitionException e) {
+      throw new IllegalArgumentException(
+          "Jackson cannot create a %s for '%s': %s"
+              .formatted(wanted.getTypeName(), key, e.getOriginalMessage()),
+          e);
+    } catch (IOException e) {
+      throw new MalformedValueException(key, "read", wanted, e);
+    }
+  }
+
+  private Object read(byte[] json, Type type) throws IOException {
+    try {
+      Object object =
           mapper
               .get()
-              .readerFor(type)
+              .readerFor(mapper.get().constructType(type))
               .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readValue(value.bytes());
+              .readValue(json);
       if (object == null) {
         throw new IOException("it is null");
       }
       return object;
-    } catch (InvalidDefinitionException e) {
-      throw new IllegalArgumentException(
-          "Jackson cannot create a "
-              + type.getTypeName()
-              + " for '"
-              + key
-              + "': "
-              + e.getOriginalMessage(),
-          e);
-    } catch (IOException e) {
-      throw new MalformedValueException(key, "read", type, e);
+    } catch (JsonParseException e) {
+      throw new IOException(
+          "it is not JSON, in which a text needs double quotes: " + e.getOriginalMessage(), e);
     }
+  }
+
+  JsonPart parse(byte[] json) throws IOException {
+    return parse(new Traced(json, Map.of()));
+  }
+
+  JsonPart parse(Traced traced) throws IOException {
+    return JsonPart.parse(mapper.get(), traced.json, traced.sources);
+  }
+
+  /** What a class writes after it has read the text of a {@link JsonPart}. */
+  JsonPart viewOf(String text, Class<?> type) throws IOException {
+    Object object = read(text.getBytes(StandardCharsets.ISO_8859_1), typeOf(type));
+    return parse(mapper.get().writeValueAsBytes(object));
+  }
+
+  /** The fields that a class writes, by each name under which it reads them. */
+  Map<String, String> namesOf(Class<?> type) {
+    return names.computeIfAbsent(type, this::findNames);
+  }
+
+  private Map<String, String> findNames(Class<?> type) {
+    SerializationConfig config = mapper.get().getSerializationConfig();
+    Map<String, String> found =
+        config.isEnabled(MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+            ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER)
+            : new HashMap<>();
+    for (BeanPropertyDefinition field :
+        config.introspect(config.constructType(type)).findProperties()) {
+      if (field.couldSerialize()) {
+        found.put(field.getName(), field.getName());
+        Optional.ofNullable(
+                config.getAnnotationIntrospector().findPropertyAliases(field.getAccessor()))
+            .orElse(List.of())
+            .forEach(alias -> found.putIfAbsent(alias.getSimpleName(), field.getName()));
+      }
+    }
+    return found;
   }
 }

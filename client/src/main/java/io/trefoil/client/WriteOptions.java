@@ -138,6 +138,10 @@ public final class WriteOptions {
     return new WriteOptions(fields, timeout, Optional.empty());
   }
 
+  WriteOptions onlyTtl() {
+    return fields.containsKey("ttl") ? defaults().with("ttl", fields.get("ttl")) : defaults();
+  }
+
   boolean allowsSum(long sum) {
     return (!fields.containsKey("min") || sum >= Long.parseLong(fields.get("min")))
         && (!fields.containsKey("max") || sum <= Long.parseLong(fields.get("max")));

@@ -43,7 +43,11 @@ public final class StandIn implements AutoCloseable {
   private final List<Reply> replies;
 
   /** A request. */
-  public record Seen(String target, Headers headers, String body) {}
+  public record Seen(String target, Headers headers, byte[] bytes) {
+    public String body() {
+      return new String(bytes, StandardCharsets.UTF_8);
+    }
+  }
 
   /** Answers one request, or leaves it open. */
   public interface Reply {
@@ -53,8 +57,11 @@ public final class StandIn implements AutoCloseable {
     Reply BROKEN = HttpExchange::close;
 
     static Reply of(int status, String body) {
+      return of(status, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static Reply of(int status, byte[] bytes) {
       return exchange -> {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();
@@ -123,9 +130,7 @@ public final class StandIn implements AutoCloseable {
     if (!routes.isEmpty()) {
       exchange.getResponseHeaders().set("Trefoil-Epoch", "1");
     }
-    Reply reply =
-        next(
-            exchange, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+    Reply reply = next(exchange, exchange.getRequestBody().readAllBytes());
     try {
       reply.to(exchange);
     } catch (InterruptedException e) {
@@ -133,7 +138,7 @@ public final class StandIn implements AutoCloseable {
     }
   }
 
-  private synchronized Reply next(HttpExchange exchange, String body) {
+  private synchronized Reply next(HttpExchange exchange, byte[] body) {
     if (exchange.getRequestMethod().equals("OPTIONS")) {
       probes.incrementAndGet();
       return isFrozen ? Reply.NEVER : probeReply;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.quarkus.test.QuarkusUnitTest;
@@ -23,6 +24,7 @@ import io.trefoil.client.Operation;
 import io.trefoil.client.RefusedException;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TypedEntry;
+import io.trefoil.client.Value;
 import io.trefoil.quarkus.DevCluster;
 import io.trefoil.quarkus.KeyState;
 import io.trefoil.quarkus.ReactiveTrefoil;
@@ -30,6 +32,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -72,6 +76,29 @@ class ExtensionTest {
     store.put("order", new Order(3));
     assertEquals("{\"item_count\":3}", store.get("order").orElseThrow().text());
     assertEquals(Optional.of(new Order(3)), onContext(reactive.get("order", Order.class)));
+  }
+
+  public record Slot<T>(T item, OffsetDateTime from, ZonedDateTime until) {}
+
+  @Test
+  void offsetsZonesAndGenericTypesComeBack() {
+    Class<Slot<Order>> slots = Trefoil.typeOf(new TypeReference<>() {});
+    var slot =
+        new Slot<>(
+            new Order(3),
+            OffsetDateTime.parse("2027-03-01T08:00+09:00"),
+            ZonedDateTime.parse("2027-03-01T08:00+01:00[Europe/Paris]"));
+    store.put("slot", slot);
+    assertEquals(Optional.of(slot), onContext(reactive.get("slot", slots)));
+  }
+
+  @Test
+  void anUpdateKeepsWhatItDoesNotChange() {
+    store.put("kept", Value.of("{\"x\":1.10,\"item_count\":1}", "text/json"));
+    onContext(reactive.update("kept", Order.class, _ -> new Order(2)));
+    assertEquals(
+        Optional.of(Value.of("{\"x\":1.10,\"item_count\":2}", "text/json")),
+        store.get("kept", Value.class));
   }
 
   @Test

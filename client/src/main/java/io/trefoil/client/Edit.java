@@ -1,0 +1,167 @@
+package io.trefoil.client;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.trefoil.client.http.KeyPath;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A stored value that was read as an object, so that a changed object can be written back. */
+final class Edit<T> {
+  private static final String COLLECTION = "application/vnd.trefoil.";
+
+  /** The ways to merge, of which the first counts whose result reads back as the new object. */
+  private enum Attempt {
+    FEWEST_CHANGES,
+    WITH_DEFAULTS,
+    SORTED_LISTS
+  }
+
+  private final ValueCodec codec;
+  private final String key;
+  private final Value stored;
+  private final Class<T> type;
+  private final boolean isPlain;
+  final T object;
+
+  /** The object's JSON before anyone could change it; null if it has none. */
+  private final ValueCodec.@Nullable Traced view;
+
+  private Value lastWritten;
+
+  Edit(ValueCodec codec, String key, Value stored, Class<T> type) {
+    this.codec = codec;
+    this.key = key;
+    this.stored = stored;
+    this.type = type;
+    lastWritten = stored;
+    object = codec.decode(key, stored, type);
+    isPlain = ValueCodec.isPlain(codec.rawClass(type));
+    view = isPlain ? null : traceIfWritable();
+  }
+
+  /** A transaction may read a class that Jackson cannot write. */
+  private ValueCodec.@Nullable Traced traceIfWritable() {
+    try {
+      return codec.trace(object);
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
+  /** This edit, or a new one if something else has written the key since. */
+  Edit<T> on(Value current) {
+    return current.equals(lastWritten) ? this : new Edit<>(codec, key, current, type);
+  }
+
+  /** Whether an object may be the next state of the one that was read. */
+  boolean fits(Object next) {
+    return codec.rawClass(type).isInstance(next)
+        || object.getClass().isInstance(next)
+        || object instanceof Map && next instanceof Map
+        || isList(object) && isList(next);
+  }
+
+  private static boolean isList(Object any) {
+    return any instanceof Collection || any instanceof Object[];
+  }
+
+  /**
+   * The stored value with the changes that lead to {@code next}.
+   *
+   * @throws MalformedValueException if it cannot take them without a loss
+   */
+  Value write(Object next) {
+    try {
+      Value value =
+          switch (next) {
+            case Value given -> given;
+            case byte[] bytes when isPlain -> Value.of(bytes, stored.contentType());
+            case String text when isPlain -> stored.withUtf8(KeyPath.utf8(text));
+            default -> stored.withUtf8(merge(codec.trace(next)));
+          };
+      if (value != next && stored.contentType().startsWith(COLLECTION) && !value.equals(stored)) {
+        requireCollection(codec.parse(value.bytes()));
+      }
+      lastWritten = value;
+      return value;
+    } catch (IOException e) {
+      throw new MalformedValueException(key, "updated", ValueCodec.typeOf(type), e);
+    }
+  }
+
+  /**
+   * What the merge keeps or leaves out may change how the class reads the rest, as a default does
+   * that is computed from another field. So the result is read again.
+   */
+  private byte[] merge(ValueCodec.Traced next) throws IOException {
+    ValueCodec.Traced before = view != null ? view : codec.trace(object);
+    byte[] json = stored.utf8();
+    if (Arrays.equals(json, before.json())) {
+      return next.json();
+    }
+    JsonPart was = codec.parse(before);
+    JsonPart now = codec.parse(next);
+    JsonPart document = codec.parse(json);
+    for (Attempt attempt : Attempt.values()) {
+      var parts = new StoredParts(codec, was, document, attempt != Attempt.SORTED_LISTS);
+      String merged = JsonMerge.of(parts, was, now, attempt != Attempt.FEWEST_CHANGES);
+      if (was.hasTextOf(now) && merged.equals(document.text())) {
+        return json;
+      }
+      if (merged.equals(now.text()) || readsAs(merged, now)) {
+        return merged.getBytes(ISO_8859_1);
+      }
+    }
+    throw new IOException(
+        "a stored field that the class reads but does not write would undo the change");
+  }
+
+  private boolean readsAs(String merged, JsonPart now) throws IOException {
+    JsonPart read = codec.viewOf(merged, type);
+    return read.hasTextOf(now) || agree(read, codec.viewOf(now.text(), type), now);
+  }
+
+  /** A difference does not count in a field that a plain put would not bring back either. */
+  private static boolean agree(JsonPart read, JsonPart plain, JsonPart now) {
+    if (read.isObject() && plain.isObject()) {
+      return Stream.concat(read.parts.stream(), plain.parts.stream())
+          .map(field -> field.name)
+          .distinct()
+          .allMatch(name -> agree(read.field(name), plain.field(name), now.field(name)));
+    }
+    return read.digest() == plain.digest() || plain.digest() != now.digest();
+  }
+
+  /** The Redis port could not read anything else ("Values" in docs/guides/redis.md). */
+  private void requireCollection(JsonPart array) throws IOException {
+    String kind = stored.contentType().substring(COLLECTION.length()).replace("+json", "");
+    boolean hasPairs = kind.equals("hash") || kind.equals("zset");
+    Set<String> members = new HashSet<>();
+    boolean isValid = array.isArray() && !array.parts.isEmpty();
+    for (JsonPart entry : array.parts) {
+      var strings = hasPairs && entry.isArray() ? entry.parts : List.of(entry);
+      isValid &=
+          strings.size() == (hasPairs ? 2 : 1)
+              && strings.stream().allMatch(Edit::isRedisString)
+              && (members.add(strings.getFirst().text()) || kind.equals("list"));
+    }
+    if (!isValid) {
+      throw new IOException(
+          "a Redis %s needs one or more %sstrings%s. To empty it, delete the key"
+              .formatted(
+                  kind, hasPairs ? "pairs of " : "", kind.equals("list") ? "" : ", none repeated"));
+    }
+  }
+
+  private static boolean isRedisString(JsonPart part) {
+    return (part.isObject() ? part.field("base64") : part).text().startsWith("\"");
+  }
+}
