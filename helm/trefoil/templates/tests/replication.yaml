@@ -12,7 +12,7 @@ metadata:
 data:
   records.tsv: |
     {{- range $i := until 16 }}
-    helm-test/{{ $.Release.Name }}/{{ $i }}{{ "\t" }}value {{ $i }} of revision {{ $.Release.Revision }}
+    {{ $i }}{{ "\t" }}value {{ $i }} of revision {{ $.Release.Revision }}
     {{- end }}
 ---
 # Writes through the first pod, reads and compares through every pod, and waits until all is stable. The
@@ -31,11 +31,13 @@ spec:
     {{- $first := include "trefoil.endpoint" (dict "root" $ "ordinal" 0) }}
     {{- /* Right after an installation, DNS caches may still say that the pods' names do not exist. */}}
     {{- $retry := printf "--retry-timeout=%d" (int .Values.test.timeoutSeconds) }}
-    - {{ include "trefoil.command" (dict "root" $ "name" "write" "command" (list "trefoil" "load" "/records/records.tsv" "--repeat-unknown" $retry "-e" $first)) | nindent 6 | trim }}
+    {{- /* A verification lists the keys under its prefix, so without one it would list the whole store. */}}
+    {{- $prefix := printf "--prefix=helm-test/%s/" .Release.Name }}
+    - {{ include "trefoil.command" (dict "root" $ "name" "write" "command" (list "trefoil" "load" "/records/records.tsv" $prefix "--repeat-unknown" $retry "-e" $first)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- range $i := until (int .Values.replicas) }}
     {{- $endpoint := include "trefoil.endpoint" (dict "root" $ "ordinal" $i) }}
-    - {{ include "trefoil.command" (dict "root" $ "name" (printf "read-%d" $i) "command" (list "trefoil" "load" "/records/records.tsv" "--verify-only" $retry "-e" $endpoint)) | nindent 6 | trim }}
+    - {{ include "trefoil.command" (dict "root" $ "name" (printf "read-%d" $i) "command" (list "trefoil" "load" "/records/records.tsv" $prefix "--verify-only" $retry "-e" $endpoint)) | nindent 6 | trim }}
         - {name: records, mountPath: /records, readOnly: true}
     {{- end }}
   containers:

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -29,6 +30,8 @@ import java.util.concurrent.Executors;
 /// also give it the next answers.
 public final class FakeStore implements AutoCloseable {
 
+  private static final String LISTING = "/v1/kv?prefix=";
+
   private final HttpServer server;
   private final Map<String, byte[]> values = new ConcurrentHashMap<>();
   private final Map<String, Reply> failingOperations = new ConcurrentHashMap<>();
@@ -41,6 +44,7 @@ public final class FakeStore implements AutoCloseable {
   private final List<Integer> batchSizes = Collections.synchronizedList(new ArrayList<>());
   private final Set<String> refusedOnce = ConcurrentHashMap.newKeySet();
   private volatile boolean isOverloaded;
+  private volatile boolean listsKeys;
   private volatile String clusterId;
   private volatile String joined;
   private volatile Instant time;
@@ -121,6 +125,11 @@ public final class FakeStore implements AutoCloseable {
   /// that this cluster replaces it.
   public void joinCluster(String id) {
     joined = id;
+  }
+
+  /// From now on, a listing has the stored keys of its prefix, on one page.
+  public void listKeys() {
+    listsKeys = true;
   }
 
   /// From now on, answers give this as the cluster's time.
@@ -226,8 +235,27 @@ public final class FakeStore implements AutoCloseable {
               exchange,
               200,
               body.length == 0 && values.containsKey(at) ? values.get(at) : batch(body));
-      default -> found(exchange, values.get(at));
+      default ->
+          found(
+              exchange,
+              values.containsKey(at) || !at.startsWith(LISTING) || !listsKeys
+                  ? values.get(at)
+                  : listing(at));
     }
+  }
+
+  private byte[] listing(String at) throws IOException {
+    String prefix =
+        URLDecoder.decode(at.substring(LISTING.length()).split("&")[0], StandardCharsets.UTF_8);
+    ObjectMapper mapper = new ObjectMapper();
+    ObjectNode page = mapper.createObjectNode().putNull("next");
+    ArrayNode keys = page.putArray("keys");
+    values.keySet().stream()
+        .map(path -> URLDecoder.decode(path.replace("/v1/kv/", ""), StandardCharsets.UTF_8))
+        .filter(key -> key.startsWith(prefix))
+        .sorted()
+        .forEach(key -> keys.addObject().put("key", key));
+    return mapper.writeValueAsBytes(page);
   }
 
   /// Carries out the reads and writes of a batch.
@@ -253,7 +281,8 @@ public final class FakeStore implements AutoCloseable {
         outcomes.add(mapper.readTree(Reply.problem(429, "overloaded", "none", "Busy.").body()));
       } else if (operation.path("method").asText().equals("DELETE") && values.remove(at) != null) {
         outcomes.addObject().put("status", 204).put("version", "v1");
-      } else if (isWrite && operation.has("ifNoneMatch") && values.containsKey(at)) {
+      } else if (operation.has("ifMatch") && !operation.path("ifMatch").asText().contains("v1")
+          || isWrite && operation.has("ifNoneMatch") && values.containsKey(at)) {
         String exists = Reply.problem(412, "precondition-failed", "refused", "It exists.").body();
         outcomes.add(mapper.readTree(exists));
       } else if (isWrite) {

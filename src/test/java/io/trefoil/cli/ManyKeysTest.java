@@ -124,6 +124,30 @@ class ManyKeysTest {
     assertTrue(captured.out().contains("2 different"), captured.out());
   }
 
+  @Test
+  void aDryRunFindsWhatTheNodeRefusesAndWritesNothing() throws IOException {
+    done("put", "dry/old", "old");
+    Path file =
+        Files.write(
+            folder.resolve("dry"),
+            List.of(
+                "dry/large\t" + "x".repeat(1_300_000),
+                "trefoil/hidden/x\t1",
+                "trefoil/outcomes/x\t1",
+                "{\"key\":\"dry/type\",\"value\":\"\",\"contentType\":\"ä\"}",
+                "dry/old\tnew",
+                "dry/new\tnew"));
+
+    assertEquals(1, run("load", file.toString(), "--dry-run", "--json"));
+    assertEquals(4, json(captured.out()).at("/planned/refused").asInt(), captured.out());
+    assertEquals(2, json(captured.out()).at("/planned/planned").asInt(), captured.out());
+    assertEquals(1, run("load", file.toString(), "--dry-run", "--json", "--ttl=400d"));
+    assertEquals(6, json(captured.out()).at("/planned/refused").asInt(), captured.out());
+
+    done("list", "dry/", "--values");
+    assertEquals("dry/old\told\n", captured.out());
+  }
+
   /// Without their versions, and with the whole hours until they expire.
   private List<JsonNode> records(String prefix) throws IOException {
     done("list", prefix, "--values", "--json");
@@ -211,7 +235,7 @@ class ManyKeysTest {
   void whatHasExpiredIsNotRestored() throws IOException {
     Path saved = Files.createDirectories(folder.resolve("old"));
     ForeignBackup.write(saved, "small", "saved/short", Instant.EPOCH.plusSeconds(1).toEpochMilli());
-    done("restore", saved.toString(), "--verify");
+    done("restore", saved.toString(), "--verify", "--other-cluster");
     assertTrue(captured.out().contains(", 1 had expired"), captured.out());
     assertEquals(1, run("get", "saved/short"));
   }

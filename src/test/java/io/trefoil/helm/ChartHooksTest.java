@@ -32,13 +32,45 @@ class ChartHooksTest {
     Pod test = chart.one(Pod.class, "birch-trefoil-test");
     assertEquals("test", test.getMetadata().getAnnotations().get(Chart.HOOK));
     String file = "/records/records.tsv";
+    String prefix = "--prefix=helm-test/birch/";
     assertEquals(
         List.of(
             List.of(
-                "trefoil", "load", file, "--repeat-unknown", "--retry-timeout=60", "-e", pod(0)),
-            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(0)),
-            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(1)),
-            List.of("trefoil", "load", file, "--verify-only", "--retry-timeout=60", "-e", pod(2))),
+                "trefoil",
+                "load",
+                file,
+                prefix,
+                "--repeat-unknown",
+                "--retry-timeout=60",
+                "-e",
+                pod(0)),
+            List.of(
+                "trefoil",
+                "load",
+                file,
+                prefix,
+                "--verify-only",
+                "--retry-timeout=60",
+                "-e",
+                pod(0)),
+            List.of(
+                "trefoil",
+                "load",
+                file,
+                prefix,
+                "--verify-only",
+                "--retry-timeout=60",
+                "-e",
+                pod(1)),
+            List.of(
+                "trefoil",
+                "load",
+                file,
+                prefix,
+                "--verify-only",
+                "--retry-timeout=60",
+                "-e",
+                pod(2))),
         test.getSpec().getInitContainers().stream().map(Container::getCommand).toList());
     assertEquals(
         List.of("trefoil", "await-stable", "--wait", "60", "-e", pod(0)),
@@ -51,7 +83,7 @@ class ChartHooksTest {
     ConfigMap records = Chart.of("").one(ConfigMap.class, "birch-trefoil-test");
     List<String> lines = records.getData().get("records.tsv").lines().toList();
     assertEquals(16, lines.size());
-    assertTrue(lines.stream().allMatch(line -> line.matches("helm-test/birch/\\d+\tvalue .*")));
+    assertTrue(lines.stream().allMatch(line -> line.matches("\\d+\tvalue .*")));
   }
 
   @Test

@@ -25,13 +25,10 @@ import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.RestoreState.Phase;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /// The passes of a restore. Each one sends records through a [RecordPipeline]. Unlike a load, a
 /// pass stops at the first record that fails, with a [CommandFailedException].
@@ -85,7 +82,7 @@ final class RestoreRun {
         switch (policy) {
           case OVERWRITE -> steps.overwriting(Optional.empty());
           case KEEP -> steps.creating();
-          case REFUSE -> this::createThenCompare;
+          case REFUSE -> RecordSteps.followed(steps.creating(), KEPT, this::compareKept);
         };
     return read("Restoring", settings, step, listener.andThen(RestoreRun::stopAtConflict));
   }
@@ -187,19 +184,9 @@ final class RestoreRun {
     return new RecordPipeline(pass, step, progress, stopping.andThen(listener));
   }
 
-  /// Creates the records, and then reads the keys that already had a value. Another client may have
-  /// written a different value since all keys were compared.
-  private List<RecordResult> createThenCompare(List<RecordLine.Entry> entries)
-      throws InterruptedException {
-    List<RecordResult> results = new ArrayList<>(steps.creating().apply(entries));
-    List<RecordLine.Entry> kept =
-        IntStream.range(0, entries.size())
-            .filter(i -> results.get(i).outcome() == KEPT)
-            .mapToObj(entries::get)
-            .toList();
-    Iterator<RecordResult> comparisons = steps.comparing().apply(kept).iterator();
-    results.replaceAll(result -> result.outcome() == KEPT ? ofKept(comparisons.next()) : result);
-    return results;
+  /// Another client may have written a different value since all keys were compared.
+  private List<RecordResult> compareKept(List<RecordLine.Entry> kept) throws InterruptedException {
+    return steps.comparing().apply(kept).stream().map(RestoreRun::ofKept).toList();
   }
 
   private static RecordResult ofKept(RecordResult comparison) {

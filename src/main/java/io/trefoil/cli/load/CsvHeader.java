@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -60,11 +62,31 @@ record CsvHeader(int line, int offset, char separator, List<String> names) {
     return found.get();
   }
 
+  /// The name of the key's column, as the file has it.
+  ///
+  /// @throws IOException if two columns have the same name, or could both be the key
+  String keyColumn(String key) throws IOException {
+    Set<String> seen = new HashSet<>();
+    for (String name : names) {
+      if (!seen.add(name)) {
+        throw new IOException(
+            "two columns have the name '%s', so one would be lost; change the header"
+                .formatted(OneLine.of(name)));
+      }
+    }
+    List<String> found =
+        seen.contains(key) ? List.of(key) : names.stream().filter(key::equalsIgnoreCase).toList();
+    if (found.size() > 1) {
+      throw new IOException("--key fits the columns %s; spell it as one of them".formatted(found));
+    }
+    return found.getFirst();
+  }
+
   /// Empty if the text is no row with this separator.
   private static Optional<CsvHeader> at(String head, int line, int offset, char separator) {
     try (var rows = new CsvRows(new StringReader(head.substring(offset)), separator, line)) {
       List<String> names =
-          rows.next().stream().map(CsvRows::nameIn).filter(name -> !name.isEmpty()).toList();
+          CsvRows.namesIn(rows.next()).stream().filter(name -> !name.isEmpty()).toList();
       return Optional.of(new CsvHeader(line, offset, separator, names))
           .filter(_ -> rows.line() == line);
     } catch (IOException _) {

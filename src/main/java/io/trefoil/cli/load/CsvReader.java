@@ -3,85 +3,107 @@ package io.trefoil.cli.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.trefoil.cli.console.OneLine;
+import io.trefoil.cli.console.Doubts;
 import java.io.IOException;
 import java.io.Reader;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Reads CSV with a header. A row becomes an object with a string for each column. Numbers are not
-/// guessed, because that would change a postal code such as 00501.
+/// Reads CSV with a header. A row becomes an object with a string for each column, under the name
+/// that the header has. Numbers are not guessed, because that would change a postal code such as
+/// 00501.
 final class CsvReader extends DocumentReader {
 
   private static final Pattern JSON = Pattern.compile("\\s*(\\[\\s*)?\\{");
   private static final Pattern TOTAL = Pattern.compile("(?i)(grand )?totals?:?|sum:?");
 
   private final CsvRows rows;
-  private final String keyColumn;
-  private final Consumer<String> warnings;
+  private final DocumentLayout layout;
+  private final Doubts doubts;
 
-  /// The names of the columns under the last header; empty text for a column without a name.
-  private List<String> columns;
+  /// The names of the columns; empty text for a column without a name.
+  private final List<String> columns;
+
+  /// What any row with the same names has, whatever their order and letter case.
+  private final List<String> sortedNames;
+
+  /// The next row, if it has been read already.
+  private List<String> ahead = List.of();
 
   /// Reads the header.
   ///
   /// @param head the beginning of the file, which `in` still has
   /// @throws IOException if it is malformed, or lacks the key's column
-  CsvReader(Reader in, String head, DocumentLayout layout, Consumer<String> warnings)
-      throws IOException {
-    super(layout);
-    this.warnings = warnings;
-    keyColumn = layout.field();
+  CsvReader(Reader in, String head, DocumentLayout layout, Doubts doubts) throws IOException {
     if (JSON.matcher(head).lookingAt()) {
       throw new IOException("the file begins like JSON; if it is, use --format json");
     }
     CsvHeader header = CsvHeader.in(head, layout);
+    this.layout = DocumentLayout.of(header.keyColumn(layout.field()));
+    this.doubts = doubts;
     var _ = in.skip(header.offset());
-    rows = new CsvRows(limited(in), header.separator(), header.line());
-    columns = rows.next().stream().map(CsvRows::nameIn).toList();
-    if (!columns.contains(layout.field())) {
-      columns = columns.stream().map(name -> inCaseOf(layout.field(), name)).toList();
-      warnings.accept(
-          "the columns are stored as %.300s, in the letter case of --key"
-              .formatted(OneLine.of(columns.toString())));
-    }
-    Set<String> names = new HashSet<>();
-    for (String name : columns) {
-      if (!name.isEmpty() && !names.add(name)) {
-        throw new IOException(
-            "two columns have the name '%s', so one would be lost; change the header"
-                .formatted(OneLine.of(name)));
-      }
-    }
-  }
-
-  /// With the key `id`, the header `ID,NAME` gives the same documents as `id,name`.
-  private static String inCaseOf(String key, String name) {
-    if (key.equals(key.toLowerCase(Locale.ROOT))) {
-      return name.toLowerCase(Locale.ROOT);
-    }
-    if (key.equals(key.toUpperCase(Locale.ROOT))) {
-      return name.toUpperCase(Locale.ROOT);
-    }
-    return key.equalsIgnoreCase(name) ? key : name;
+    rows = new CsvRows(in, header.separator(), header.line());
+    columns = CsvRows.namesIn(rows.next());
+    sortedNames = sorted(columns);
   }
 
   @Override
-  Optional<JsonNode> nextDocument() throws IOException {
-    List<String> cells;
-    do {
-      cells = rows.next();
-    } while (takeHeader(cells));
+  Optional<RecordLine> nextRecord() throws IOException {
+    List<String> cells = ahead.isEmpty() ? rows.next() : ahead;
+    ahead = List.of();
     number = rows.line();
     if (cells.isEmpty()) {
       return Optional.empty();
     }
+    if (isHeader(cells)) {
+      return Optional.of(new RecordLine.Skipped(number, "it repeats the header"));
+    }
+    JsonNode document = documentOf(cells);
+    if (TOTAL.matcher(document.path(layout.field()).asText()).matches() && isLastRow()) {
+      doubts.raise("line %d looks like a total".formatted(number), "remove it");
+    }
+    return Optional.of(recordOf(document, layout));
+  }
+
+  /// Files that were joined repeat their header. A row with its names in another order or case may
+  /// be a header too, or a record. So may any such row if there is only one column.
+  private boolean isHeader(List<String> cells) throws IOException {
+    // Nearly all rows end here, without the cost of sorting.
+    if (!sortedNames.containsAll(sorted(CsvRows.namesIn(cells.subList(0, 1))))) {
+      return false;
+    }
+    List<String> names = CsvRows.namesIn(cells);
+    if (sortedNames.size() > 1 && named(names).equals(named(columns))) {
+      return true;
+    }
+    if (sorted(names).equals(sortedNames)) {
+      doubts.raise(
+          "line %d looks like a second header".formatted(number),
+          "if it is one, load each part as a file of its own");
+    }
+    return false;
+  }
+
+  private static List<String> named(List<String> names) {
+    return names.subList(0, CsvRows.width(names));
+  }
+
+  private static List<String> sorted(List<String> names) {
+    return names.stream()
+        .filter(name -> !name.isEmpty())
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .sorted()
+        .toList();
+  }
+
+  private boolean isLastRow() throws IOException {
+    ahead = rows.next();
+    return ahead.isEmpty();
+  }
+
+  private JsonNode documentOf(List<String> cells) {
     if (cells.size() > columns.size() || cells.size() < CsvRows.width(columns)) {
       throw new IllegalArgumentException(
           "the row has %d columns, and the header has %d".formatted(cells.size(), columns.size()));
@@ -97,42 +119,7 @@ final class CsvReader extends DocumentReader {
       }
       document.put(name, cells.get(i));
     }
-    if (TOTAL.matcher(document.path(keyColumn).asText()).matches()) {
-      warnings.accept("line %d looks like a total, but is loaded".formatted(number));
-    }
-    return Optional.of(document);
-  }
-
-  /// Files that were joined repeat their header, perhaps with the columns in another order. With
-  /// only one column, such a row may as well be a record, so it stays one.
-  ///
-  /// @return whether the row is a header, which then counts for the rows below it
-  private boolean takeHeader(List<String> cells) {
-    List<String> missing = new ArrayList<>(columns);
-    missing.removeIf(String::isEmpty);
-    int count = missing.size();
-    List<String> names = new ArrayList<>();
-    for (String cell : cells) {
-      // Behind a byte order mark, the parser has left the quotes in place.
-      String text = CsvRows.nameIn(TsvReader.withoutMark(cell).replace("\"", ""));
-      Optional<String> name =
-          missing.contains(text)
-              ? Optional.of(text)
-              : missing.stream().filter(text::equalsIgnoreCase).findFirst();
-      if (name.isEmpty() && !text.isEmpty()) {
-        return false;
-      }
-      name.ifPresent(missing::remove);
-      names.add(name.orElse(""));
-    }
-    if (missing.isEmpty() && count > 1) {
-      columns = names;
-      return true;
-    }
-    if (missing.isEmpty()) {
-      warnings.accept("line %d looks like the header, but is loaded".formatted(rows.line()));
-    }
-    return false;
+    return document;
   }
 
   @Override

@@ -41,12 +41,28 @@ public record DocumentLayout(String field, Optional<Character> separator, Option
     }
     throw new IllegalArgumentException(
         id.isMissingNode()
-            ? "there is no field '%s'; the document has %s".formatted(field, fieldsOf(document))
+            ? "there is no field '%s'; the document has %s%s"
+                .formatted(field, fieldsOf(document), forArrayIn(document))
             : id.isObject() && !id.isEmpty()
                 ? "'%s' is an object; name a field in it, as in --key '%1$s.%s'"
                     .formatted(field, OneLine.of(id.fieldNames().next()))
                 : "'%s' is %.40s; a key must be text or a number"
                     .formatted(field, OneLine.json(id)));
+  }
+
+  /// The advice for records that are an array in this field of a document.
+  static String forArray(String name) {
+    return "; for an array inside a document, use jq -c '.%s[]' FILE | trefoil load -"
+        .formatted(OneLine.of(name));
+  }
+
+  private static String forArrayIn(JsonNode document) {
+    return document
+        .propertyStream()
+        .filter(each -> each.getValue().path(0).isObject())
+        .findFirst()
+        .map(each -> forArray(each.getKey()))
+        .orElse("");
   }
 
   private static String fieldsOf(JsonNode document) {

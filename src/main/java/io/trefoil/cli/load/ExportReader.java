@@ -61,7 +61,7 @@ public final class ExportReader implements RecordSource {
         throw malformed(NO_LIST + "; etcd writes none if no key matches, or with --count-only");
       }
     } catch (JsonProcessingException e) {
-      throw malformed(e.getOriginalMessage());
+      throw malformed(DocumentReader.reasonOf(e));
     }
   }
 
@@ -80,7 +80,7 @@ public final class ExportReader implements RecordSource {
     } catch (JsonEOFException e) {
       throw new IOException("the export is cut off after " + number + " records", e);
     } catch (JsonProcessingException e) {
-      throw malformed("record " + (number + 1) + ": " + e.getOriginalMessage());
+      throw malformed("record " + (number + 1) + ": " + DocumentReader.reasonOf(e));
     }
   }
 
@@ -202,7 +202,8 @@ public final class ExportReader implements RecordSource {
   }
 
   private IOException malformed(String what) {
-    return new IOException("the file is not an export of " + format + ": " + what);
+    return new IOException(
+        "the file is not an export of " + format + ": " + what + format.advice());
   }
 
   @Override

@@ -20,6 +20,15 @@ public enum FileFormat {
     return this == CSV || this == JSON;
   }
 
+  /// For the end of a message: how a file of another store is made; empty text for other formats.
+  String advice() {
+    return switch (this) {
+      case TSV, CSV, JSON -> "";
+      case CONSUL -> "; load the output of 'consul kv export', not a snapshot";
+      case ETCD -> "; load the output of 'etcdctl get --prefix \"\" -w json', not a snapshot";
+    };
+  }
+
   /// The name in the command line.
   @Override
   public String toString() {

@@ -1,13 +1,13 @@
 package io.trefoil.cli.load;
 
 import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OptionCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Option;
 
@@ -28,7 +28,7 @@ final class FormatOptions {
       names = "--key",
       paramLabel = "NAME",
       description =
-          "For csv and json: the column or field that is the key, such as id or owner.id. The whole"
+          "For csv and json: the column, in any letter case, or the field that is the key, such as id or owner.id. The whole"
               + " row or document becomes the value, as JSON.")
   private String keyField;
 
@@ -83,9 +83,8 @@ final class FormatOptions {
   }
 
   /// Opens a file, as [RecordFile#open] does.
-  RecordSource open(Path file, LongConsumer consumed, Consumer<String> warnings)
-      throws IOException {
-    return RecordFile.open(file, format, layout(), text, consumed, warnings);
+  RecordSource open(Path file, LongConsumer consumed, Doubts doubts) throws IOException {
+    return RecordFile.open(file, format, layout(), text, consumed, doubts);
   }
 
   /// A text that changes if the options would give other records.

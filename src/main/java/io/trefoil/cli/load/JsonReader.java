@@ -9,10 +9,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.trefoil.core.model.Value;
 import java.io.BufferedReader;
+import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads JSON documents. Their numbers keep all digits.
@@ -25,17 +28,22 @@ abstract sealed class JsonReader extends DocumentReader {
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
 
-  /// The beginning of an array, or of an indented document.
-  private static final Pattern NOT_IN_LINES = Pattern.compile("\\s*(\\[|\\{\\s*[\\r\\n])");
+  private static final Pattern FIRST_LINE = Pattern.compile("\\s*+(\\{[^\\r\\n]*+)[\\r\\n]");
+
+  /// Far more than a value may have. Without a limit, one document could fill the memory.
+  private static final int MAX_DOCUMENT_CHARS = 2 * Value.MAX_BYTES;
+
+  private final DocumentLayout layout;
+  private long documentChars;
 
   private JsonReader(DocumentLayout layout) {
-    super(layout);
+    this.layout = layout;
   }
 
   /// @param head the beginning of the file, which `in` still has
   /// @throws IOException if the file does not begin like JSON
   static JsonReader of(Reader in, String head, DocumentLayout layout) throws IOException {
-    if (NOT_IN_LINES.matcher(head).lookingAt()) {
+    if (head.stripLeading().startsWith("[") || outlastsItsLine(head)) {
       return new Whole(in, layout);
     }
     if (!head.stripLeading().startsWith("{")) {
@@ -44,6 +52,47 @@ abstract sealed class JsonReader extends DocumentReader {
               .formatted(1 + head.lines().takeWhile(String::isBlank).count()));
     }
     return new Lines(in, layout);
+  }
+
+  /// Whether the first document goes on in the next line.
+  private static boolean outlastsItsLine(String head) throws IOException {
+    Matcher line = FIRST_LINE.matcher(head);
+    if (!line.lookingAt()) {
+      return false;
+    }
+    try {
+      var _ = JSON.readTree(line.group(1));
+      return false;
+    } catch (JsonProcessingException e) {
+      // Only some of Jackson's errors for an early end have a type of their own.
+      return e.getOriginalMessage().startsWith("Unexpected end-of-input");
+    }
+  }
+
+  /// Sets [#number], and reads the next document; empty at the end.
+  abstract Optional<JsonNode> nextDocument() throws IOException;
+
+  @Override
+  final Optional<RecordLine> nextRecord() throws IOException {
+    documentChars = 0;
+    Optional<JsonNode> document = nextDocument();
+    return document.isEmpty() ? Optional.empty() : Optional.of(recordOf(document.get(), layout));
+  }
+
+  /// The text for [#nextDocument], which fails when one document is too large.
+  final Reader limited(Reader file) {
+    return new FilterReader(file) {
+      @Override
+      public int read(char[] text, int offset, int length) throws IOException {
+        if (documentChars > MAX_DOCUMENT_CHARS) {
+          throw new IOException(
+              "a document has more than 2 MiB" + DocumentLayout.forArray("FIELD"));
+        }
+        int count = super.read(text, offset, length);
+        documentChars += count;
+        return count;
+      }
+    };
   }
 
   /// One document in each line. After an error of syntax it goes on with the next line.
@@ -80,7 +129,7 @@ abstract sealed class JsonReader extends DocumentReader {
     }
   }
 
-  /// Arrays of documents, or indented documents. An error of syntax ends the file.
+  /// Arrays of documents, or documents of several lines. An error of syntax ends the file.
   private static final class Whole extends JsonReader {
     private final JsonParser parser;
 

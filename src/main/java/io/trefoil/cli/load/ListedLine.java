@@ -60,7 +60,7 @@ public final class ListedLine {
           List.of());
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "the line has no tab, and is not valid JSON: " + e.getOriginalMessage(), e);
+          "the line has no tab, and is not valid JSON: " + DocumentReader.reasonOf(e), e);
     } catch (DateTimeParseException | ArithmeticException e) {
       throw new IllegalArgumentException("'expires' is not a time like 2030-01-31T12:00:00Z", e);
     }

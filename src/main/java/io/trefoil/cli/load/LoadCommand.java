@@ -5,6 +5,7 @@ import static java.util.Comparator.naturalOrder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
@@ -13,6 +14,7 @@ import io.trefoil.cli.console.ResultCommand;
 import io.trefoil.cli.load.redis.RedisAddress;
 import io.trefoil.cli.load.redis.RedisExport;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilException;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Throttle;
@@ -29,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -99,7 +103,8 @@ public final class LoadCommand extends ResultCommand {
 
   @Option(
       names = "--dry-run",
-      description = "Write nothing; count the records that would be written, replaced or kept.")
+      description =
+          "Write nothing; count the records that would be written, replaced, kept or refused.")
   private boolean isDryRun;
 
   @Option(
@@ -144,10 +149,13 @@ public final class LoadCommand extends ResultCommand {
       names = "--lossy",
       description =
           "Also load records that lose something here, such as a lease of etcd or flags of"
-              + " Consul, and count them. Default: refuse these records.")
+              + " Consul, and a source that is in doubt, such as a replica of Redis. Default: refuse them.")
   private boolean lossy;
 
-  @Option(names = "--verify", description = "Afterwards read every record and compare the bytes.")
+  @Option(
+      names = "--verify",
+      description =
+          "Afterwards read every record, compare the bytes, and count the keys under the prefix that only Trefoil has.")
   private boolean verify;
 
   @Option(names = "--verify-only", description = "Write nothing; only read and compare.")
@@ -174,7 +182,8 @@ public final class LoadCommand extends ResultCommand {
   /// Whether the cluster is lost: a record has failed, and no other has succeeded for too long.
   private volatile boolean isStalled;
 
-  private final Set<String> warnings = new TreeSet<>();
+  /// The warnings that were printed, since each pass finds them again.
+  private final Set<String> warnings = new HashSet<>();
 
   /// What cannot be carried over from a Redis.
   private List<String> leftOut = List.of();
@@ -201,23 +210,36 @@ public final class LoadCommand extends ResultCommand {
 
   /// Reads the server into a file first, so that the verification has the same records.
   private ExitCode runOnRedis(Trefoil client) throws IOException, InterruptedException {
-    var address =
-        RedisAddress.parse(file.toString(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
     Path copy = temporaryFile();
     try (Writer lines = Files.newBufferedWriter(copy, StandardOpenOption.WRITE)) {
       leftOut =
           RedisExport.run(
-              address,
+              redisAddress(),
               Optional.ofNullable(sourceAuthorities),
               Objects.toString(prefix, ""),
               lines,
-              console);
+              console,
+              doubts());
       lines.flush();
       ExitCode code = run(copy, client);
       return code == ExitCode.OK && !leftOut.isEmpty() ? ExitCode.REFUSED : code;
     } finally {
       Files.deleteIfExists(copy);
     }
+  }
+
+  private RedisAddress redisAddress() throws IOException {
+    return RedisAddress.parse(file.toString(), Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
+  }
+
+  private Doubts doubts() {
+    return new Doubts(
+        lossy || verifyOnly,
+        warning -> {
+          if (warnings.add(warning)) {
+            console.message("warning: " + warning);
+          }
+        });
   }
 
   private void check() {
@@ -334,24 +356,47 @@ public final class LoadCommand extends ResultCommand {
           conflictPolicy == ConflictPolicy.OVERWRITE ? steps.replacing(time) : steps.creating(time);
       reports.put("written", write(step, records, settings, openState(client)));
     }
+    Optional<ExtraKeys> extra = Optional.empty();
     if ((verify || verifyOnly) && plan.isEmpty() && !isStalled) {
-      reports.put("equal", read("Verifying", steps.comparingWithExpiry(), records, settings));
+      LoadReport equal = read("Verifying", steps.comparingWithExpiry(), records, settings);
+      reports.put("equal", equal);
+      extra = only == null && equal.isWhole() ? extraKeys(records, client) : extra;
     }
-    print(reports);
+    print(reports, extra);
     if (plan.isPresent()) {
       console.message(
           "nothing was written, because of " + (isDryRun ? "--dry-run" : "--existing refuse"));
     }
-    warnings.forEach(warning -> console.message("warning: " + warning));
     ExitCode worst =
         reports.values().stream().map(LoadReport::exitCode).max(naturalOrder()).orElseThrow();
-    if (worst == ExitCode.OK && !unused.isEmpty()) {
-      throw new CommandFailedException(
-          ExitCode.REFUSED,
+    if (!unused.isEmpty() && reports.values().stream().allMatch(LoadReport::isWhole)) {
+      console.message(
           "%d lines of %s are the key of no record, such as '%s'"
               .formatted(unused.size(), only, OneLine.of(unused.iterator().next())));
+      return worst == ExitCode.OK ? ExitCode.REFUSED : worst;
     }
     return worst;
+  }
+
+  /// A token may be allowed to read all keys of the source, but not to list the whole prefix.
+  private Optional<ExtraKeys> extraKeys(Path records, Trefoil client) throws IOException {
+    String under = Objects.toString(prefix, "");
+    try (RecordSource source = open(records, _ -> {})) {
+      return Optional.of(
+          ExtraKeys.in(
+              isRedis() ? redisAddress().listingsIn(client, under) : List.of(client.list(under)),
+              source));
+    } catch (TrefoilException e) {
+      console.message(
+          "the keys that only Trefoil has were not looked for: " + e.problem().detail());
+      return Optional.empty();
+    }
+  }
+
+  /// The keys of a Redis have their prefix already, behind that of their database.
+  private RecordSource open(Path records, LongConsumer consumed) throws IOException {
+    RecordSource source = form.open(records, consumed, doubts());
+    return prefix == null || isRedis() ? source : new PrefixedSource(prefix, source);
   }
 
   /// What a load would do, if it must not take place: in a dry run, or if `--existing refuse` finds
@@ -362,7 +407,11 @@ public final class LoadCommand extends ResultCommand {
     if (!isDryRun && conflictPolicy != ConflictPolicy.REFUSE) {
       return Optional.empty();
     }
-    LoadReport plan = read("Comparing", steps.planning(conflictPolicy), records, settings);
+    RecordStep step =
+        isDryRun
+            ? steps.rehearsing(Optional.ofNullable(ttl), conflictPolicy)
+            : steps.planning(conflictPolicy);
+    LoadReport plan = read("Comparing", step, records, settings);
     boolean mayDiffer =
         Stream.of(RecordOutcome.DIFFERENT, RecordOutcome.NONE, RecordOutcome.UNKNOWN)
             .anyMatch(outcome -> plan.count(outcome) > 0);
@@ -373,7 +422,9 @@ public final class LoadCommand extends ResultCommand {
       String task, RecordStep step, Path records, RecordPipeline.Settings settings)
       throws IOException, InterruptedException {
     return run(
-        new Pass(task, step, Optional.empty(), LoadState.unsaved(console)), records, settings);
+        new Pass(task, step, Optional.empty(), LoadState.unsaved(console), isDryRun || verifyOnly),
+        records,
+        settings);
   }
 
   /// A pipe has no place for a state, and need not give the same records again. The state of a file
@@ -409,7 +460,7 @@ public final class LoadCommand extends ResultCommand {
     try (state) {
       report =
           run(
-              new Pass("Writing", step, Optional.ofNullable(acknowledged), state),
+              new Pass("Writing", step, Optional.ofNullable(acknowledged), state, true),
               records,
               settings);
       if (report.count(RecordOutcome.NONE) + report.count(RecordOutcome.UNKNOWN) == 0) {
@@ -429,29 +480,30 @@ public final class LoadCommand extends ResultCommand {
   /// @param task its name in the progress bar
   /// @param keyLog the file for the keys of the records that were done
   /// @param state which records an earlier run has done
-  private record Pass(String task, RecordStep step, Optional<Path> keyLog, LoadState state) {}
+  /// @param namesAll whether it names every record that is left out. One pass of a command does
+  private record Pass(
+      String task, RecordStep step, Optional<Path> keyLog, LoadState state, boolean namesAll) {}
 
   /// The key log is created last, so that the log of an earlier load survives if the records cannot
   /// be read. It gets a key before the state does, because a continued load would not add the key.
   private LoadReport run(Pass pass, Path records, RecordPipeline.Settings settings)
       throws IOException, InterruptedException {
-    LoadReport report;
+    var report = new LoadReport();
     try (Progress progress = Progress.ofBytes(console, pass.task(), Files.size(records));
-        RecordSource source = form.open(records, progress::step, warnings::add);
+        RecordSource source = open(records, progress::step);
         KeyLog log = KeyLog.open(pass.keyLog(), pass.state().isContinued())) {
       Consumer<RecordResult> listener =
           result -> {
             log.addIfDone(result);
             pass.state().add(result);
             noticeStall(result, settings.throttle());
+            if (pass.namesAll() && result.outcome().isLeftOut() && !report.names(result)) {
+              console.message(result.outcome().word() + ": " + result.example());
+            }
           };
-      var pipeline =
-          new RecordPipeline(
-              settings.narrowed(pass.state()::take), pass.step(), progress, listener);
-      // The keys of a Redis have their prefix already, behind that of their database.
-      boolean needsPrefix = prefix != null && !isRedis();
-      pipeline.process(needsPrefix ? new PrefixedSource(prefix, source) : source, () -> isStalled);
-      report = pipeline.report();
+      new RecordPipeline(
+              settings.narrowed(pass.state()::take), pass.step(), progress, listener, report)
+          .process(source, () -> isStalled);
       report.finish();
     }
     if (isStalled) {
@@ -478,14 +530,16 @@ public final class LoadCommand extends ResultCommand {
     return only == null || listed.contains(key.text());
   }
 
-  private void print(Map<String, LoadReport> reports) {
+  private void print(Map<String, LoadReport> reports, Optional<ExtraKeys> extra) {
     if (isJson()) {
       ObjectNode json = document();
       reports.forEach((participle, report) -> json.set(participle, report.json(participle)));
+      extra.ifPresent(keys -> json.set("onlyInTrefoil", keys.json()));
       leftOut.forEach(each -> json.withArray("notCopied").add(each));
       console.json(json);
     } else {
       reports.forEach((participle, report) -> report.lines(participle).forEach(console::print));
+      extra.ifPresent(keys -> keys.lines().forEach(console::print));
       leftOut.forEach(each -> console.print("not copied: " + each));
     }
   }

@@ -71,6 +71,11 @@ public final class LoadReport {
     }
   }
 
+  /// Whether the report names a result that it has counted.
+  synchronized boolean names(RecordResult result) {
+    return examples.getOrDefault(result.outcome(), List.of()).contains(result.example());
+  }
+
   /// Ends the measurement of the time.
   synchronized void finish() {
     nanos = System.nanoTime() - started;
@@ -88,6 +93,11 @@ public final class LoadReport {
       worst = outcome.exitCode();
     }
     return worst;
+  }
+
+  /// Whether the source was read to its end, and the cluster has answered for each record.
+  synchronized boolean isWhole() {
+    return counts.keySet().stream().allMatch(each -> each.compareTo(RecordOutcome.STOPPED) < 0);
   }
 
   /// How many records had an outcome that makes the command fail.
@@ -124,13 +134,17 @@ public final class LoadReport {
     }
     lost.forEach(
         (field, records) -> lines.add("%,d records lost their '%s'".formatted(records, field)));
-    if (empty > 0 && empty == count(RecordOutcome.DONE)) {
-      lines.add("all values are empty; was the file exported with keys only?");
-    }
     if (replaced > 0) {
       addExamples(lines, "replaced", replaced, replacedExamples);
     }
-    examples.forEach((outcome, kept) -> addExamples(lines, outcome.word(), count(outcome), kept));
+    examples.forEach(
+        (outcome, kept) -> {
+          if (outcome == RecordOutcome.STOPPED) {
+            lines.add("stopped early; " + kept.getFirst());
+          } else {
+            addExamples(lines, outcome.word(), count(outcome), kept);
+          }
+        });
     return lines;
   }
 
@@ -159,7 +173,7 @@ public final class LoadReport {
     return json;
   }
 
-  private static void addExamples(List<String> lines, String word, long count, List<String> kept) {
+  static void addExamples(List<String> lines, String word, long count, List<String> kept) {
     lines.add(String.format("%,d %s:", count, word));
     kept.forEach(example -> lines.add("  " + example));
     if (count > kept.size()) {

@@ -1,20 +1,19 @@
 package io.trefoil.cli.load;
 
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.TextFile;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
-import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.io.Reader;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -36,7 +35,7 @@ public final class RecordFile {
   /// @param format what the file looks like
   /// @param isText whether a spreadsheet wrote the lines of TSV
   /// @param consumed takes the number of bytes after each read
-  /// @param warnings is told if the file may have been cut off, or may be misread
+  /// @param doubts is warned only now, and not while records are read
   /// @throws IOException if it cannot be read, or is not text
   public static RecordSource open(
       Path path,
@@ -44,26 +43,42 @@ public final class RecordFile {
       DocumentLayout layout,
       boolean isText,
       LongConsumer consumed,
-      Consumer<String> warnings)
+      Doubts doubts)
       throws IOException {
     InputStream file = Files.newInputStream(path);
     try {
       var bytes = new PushbackInputStream(new CountingStream(file, consumed), GZIP.length);
-      BufferedReader text = TextFile.open(isCompressed(bytes) ? new WholeGzip(bytes) : bytes);
-      String head = TextFile.requireText(head(text));
+      boolean isCompressed = isCompressed(bytes);
+      BufferedReader text = TextFile.open(isCompressed ? new WholeGzip(bytes) : bytes);
+      String head = head(text);
+      refuseNul(head, format);
+      // In gzip and in JSON, a cut is an error instead.
+      if (!isCompressed
+          && (format == FileFormat.TSV || format == FileFormat.CSV)
+          && !endsLine(path)) {
+        doubts
+            .warnings()
+            .accept("the last line has no line feed, so the file may have been cut off");
+      }
+      if (format == FileFormat.ETCD && head.contains("\"key\"") && !head.contains("\"value\"")) {
+        doubts.raise("the first keys of the export have no values", "export without --keys-only");
+      }
       return switch (format) {
         case TSV -> {
-          TsvTitle title = TsvTitle.in(head, layout.firstLine(), isText, warnings);
+          TsvTitle title = TsvTitle.in(head, layout.firstLine(), isText, doubts.warnings());
+          title.checkRecords(head, isText, doubts.warnings());
           var _ = text.skip(title.characters());
-          yield new TsvReader(new LastLineCheck(text, warnings), title.lines(), isText, warnings);
+          yield new TsvReader(text, title.lines(), isText);
         }
-        case CSV -> new CsvReader(new LastLineCheck(text, warnings), head, layout, warnings);
+        case CSV -> new CsvReader(text, head, layout, doubts);
         case JSON -> JsonReader.of(text, head, layout);
         case CONSUL, ETCD -> new ExportReader(text, format);
       };
     } catch (CharacterCodingException e) {
       file.close();
-      throw new IOException("the file cannot be read: " + FileErrors.reason(e), e);
+      // etcd writes only ASCII, so another encoding is never the cause.
+      String reason = format == FileFormat.ETCD ? "it is not text" : FileErrors.reason(e);
+      throw new IOException("the file cannot be read: " + reason + format.advice(), e);
     } catch (IOException e) {
       file.close();
       throw e;
@@ -107,25 +122,24 @@ public final class RecordFile {
     return head.flip().toString();
   }
 
-  /// Warns of a last line without a line feed. In JSON, a cut is an error of syntax instead.
-  private static final class LastLineCheck extends FilterReader {
-
-    private final Consumer<String> warnings;
-    private boolean isInLine;
-
-    LastLineCheck(Reader in, Consumer<String> warnings) {
-      super(in);
-      this.warnings = warnings;
+  private static void refuseNul(String head, FileFormat format) throws IOException {
+    int at = head.indexOf(0);
+    if (at >= 0) {
+      throw new IOException(
+          "line %d has a NUL character, as binary files and UTF-16 without a byte order mark have%s"
+              .formatted(
+                  head.substring(0, at + 1).lines().count(),
+                  format.advice().isEmpty()
+                      ? "; remove it, or save the file as UTF-8"
+                      : format.advice()));
     }
+  }
 
-    @Override
-    public int read(char[] text, int offset, int length) throws IOException {
-      int count = super.read(text, offset, length);
-      if (count < 0 && isInLine) {
-        warnings.accept("the last line has no line feed, so the file may have been cut off");
-      }
-      isInLine = count > 0 && "\r\n".indexOf(text[offset + count - 1]) < 0;
-      return count;
+  /// In UTF-16, a zero byte may follow the line feed.
+  private static boolean endsLine(Path path) throws IOException {
+    try (InputStream end = Files.newInputStream(path)) {
+      end.skipNBytes(Math.max(0, Files.size(path) - 2));
+      return new String(end.readAllBytes(), StandardCharsets.ISO_8859_1).matches("(?s).?[\r\n]\0?");
     }
   }
 

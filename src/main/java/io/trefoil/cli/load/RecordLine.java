@@ -54,6 +54,9 @@ public sealed interface RecordLine {
     }
   }
 
+  /// A line that is rightly left out.
+  record Skipped(long number, String reason) implements RecordLine {}
+
   /// A line that is not a record.
   ///
   /// @param reason what is wrong with it

@@ -9,7 +9,7 @@ public enum RecordOutcome {
   DONE("done", ExitCode.OK),
   /// Not written, because the key has a value that must not be replaced.
   KEPT("kept", ExitCode.OK),
-  /// Left out, because it has expired or is a lock.
+  /// Left out, because it has expired, is a lock, or repeats the header.
   SKIPPED("skipped", ExitCode.OK),
   /// The line is not a record.
   MALFORMED("malformed", ExitCode.REFUSED),
@@ -19,6 +19,8 @@ public enum RecordOutcome {
   MISSING("missing", ExitCode.REFUSED),
   /// Read back, and the value is different.
   DIFFERENT("different", ExitCode.REFUSED),
+  /// The source ends early, so this stands for all records that were not read.
+  STOPPED("stopped", ExitCode.REFUSED),
   /// Not written, after all retries.
   NONE("none", ExitCode.NOT_DONE),
   /// It may or may not have been written.
@@ -40,6 +42,11 @@ public enum RecordOutcome {
       case UNKNOWN -> UNKNOWN;
       case NONE -> problem.isWorthRepeating() ? NONE : REFUSED;
     };
+  }
+
+  /// Whether the record stays unwritten, however often the load is repeated.
+  boolean isLeftOut() {
+    return this == SKIPPED || this == MALFORMED || this == REFUSED;
   }
 
   /// The name in reports.

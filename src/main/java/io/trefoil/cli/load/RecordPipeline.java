@@ -33,7 +33,7 @@ public final class RecordPipeline {
   private final Settings settings;
   private final RecordStep step;
   private final Consumer<RecordResult> listener;
-  private final LoadReport report = new LoadReport();
+  private final LoadReport report;
 
   /// What all passes of one command have in common.
   ///
@@ -72,6 +72,17 @@ public final class RecordPipeline {
   /// @param listener takes each result after it is counted, on many threads
   public RecordPipeline(
       Settings settings, RecordStep step, Progress progress, Consumer<RecordResult> listener) {
+    this(settings, step, progress, listener, new LoadReport());
+  }
+
+  /// The same with a report that the listener knows.
+  RecordPipeline(
+      Settings settings,
+      RecordStep step,
+      Progress progress,
+      Consumer<RecordResult> listener,
+      LoadReport report) {
+    this.report = report;
     this.settings = settings;
     this.step = step;
     this.listener = listener;
@@ -82,8 +93,9 @@ public final class RecordPipeline {
   /// several sources, one after the other.
   ///
   /// If the source breaks off, the records before that point are still processed, and the error is
-  /// reported as one malformed record. If the step or the listener throws an exception, no more
-  /// groups are started, and the exception is thrown here when the running groups have ended.
+  /// reported as one result, [RecordOutcome#STOPPED]. If the step or the listener throws an
+  /// exception, no more groups are started, and the exception is thrown here when the running
+  /// groups have ended.
   ///
   /// @throws IOException if not even the first record can be read
   public void process(RecordSource source) throws IOException, InterruptedException {
@@ -111,9 +123,11 @@ public final class RecordPipeline {
       throws IOException, InterruptedException {
     for (Optional<RecordLine> line = source.next();
         line.isPresent() && !groups.hasFailed() && !isStopped.getAsBoolean();
-        line = next(source, line.get().number() + 1)) {
+        line = next(source, line.get().number())) {
       switch (line.get()) {
         case RecordLine.Malformed malformed -> deliver(RecordResult.of(malformed));
+        case RecordLine.Skipped skipped ->
+            deliver(RecordResult.unsent(skipped, RecordOutcome.SKIPPED, skipped.reason()));
         case RecordLine.Entry entry when !settings.selected().test(entry) -> {}
         case RecordLine.Entry entry ->
             groups.add(entry, settings.proposers().apply(entry.key().text()), entry.value().length);
@@ -121,12 +135,12 @@ public final class RecordPipeline {
     }
   }
 
-  private Optional<RecordLine> next(RecordSource source, long number) {
+  private Optional<RecordLine> next(RecordSource source, long last) {
     try {
       return source.next();
     } catch (IOException e) {
-      String reason = "the file cannot be read further: " + FileErrors.message(e);
-      deliver(RecordResult.of(new RecordLine.Malformed(number, reason)));
+      var end = new RecordLine.Malformed(last, FileErrors.message(e));
+      deliver(RecordResult.of(end).with(RecordOutcome.STOPPED));
       return Optional.empty();
     }
   }

@@ -42,6 +42,9 @@ public record RecordResult(
   /// The text for the list of examples.
   String example() {
     String key = key().isEmpty() ? "" : " (" + OneLine.of(key()) + ")";
+    if (outcome == RecordOutcome.STOPPED) {
+      return "nothing after line %d was read: %s".formatted(line.number(), reason);
+    }
     return "line " + line.number() + key + ": " + reason;
   }
 }

@@ -27,6 +27,9 @@ public final class RecordSteps {
   /// The reason of a record that is done, and has replaced a value.
   static final String REPLACED = "the key had a value";
 
+  /// An entity tag that no value has.
+  private static final String NO_VERSION = "dry-run";
+
   private final Transport transport;
   private final Throttle throttle;
   private final boolean repeatsUnknown;
@@ -86,20 +89,35 @@ public final class RecordSteps {
             entry -> put(entry, ttl),
             (_, answer) ->
                 answer instanceof KeyResult.Done ? Verdict.OVER_A_VALUE : Verdict.of(answer));
+    return followed(creating(ttl), RecordOutcome.KEPT, overwriting);
+  }
+
+  /// Like [#planning], but only for the records that a node would accept. The node has its own
+  /// limits and knows the token's rights, so it gets each write, with a condition that never holds.
+  RecordStep rehearsing(Optional<String> ttl, ConflictPolicy policy) {
+    RecordStep trying =
+        new RecordSteps(transport, throttle, true)
+            .step(
+                entry -> put(entry, ttl).put("ifMatch", NO_VERSION).without("idempotencyKey"),
+                (_, answer) ->
+                    failedWith("precondition-failed", answer) ? Verdict.DONE : Verdict.of(answer));
+    return followed(trying, RecordOutcome.DONE, planning(policy));
+  }
+
+  /// A step that takes the records with one outcome through a second step.
+  public static RecordStep followed(RecordStep first, RecordOutcome outcome, RecordStep second) {
     return entries -> {
-      List<RecordResult> created = creating(ttl).apply(entries);
-      List<RecordLine.Entry> existing =
+      List<RecordResult> results = first.apply(entries);
+      List<RecordLine.Entry> again =
           IntStream.range(0, entries.size())
-              .filter(i -> created.get(i).outcome() == RecordOutcome.KEPT)
+              .filter(i -> results.get(i).outcome() == outcome)
               .mapToObj(entries::get)
               .toList();
-      if (existing.isEmpty()) {
-        return created;
+      if (again.isEmpty()) {
+        return results;
       }
-      Iterator<RecordResult> replaced = overwriting.apply(existing).iterator();
-      return created.stream()
-          .map(first -> first.outcome() == RecordOutcome.KEPT ? replaced.next() : first)
-          .toList();
+      Iterator<RecordResult> later = second.apply(again).iterator();
+      return results.stream().map(each -> each.outcome() == outcome ? later.next() : each).toList();
     };
   }
 

@@ -37,13 +37,13 @@ final class SeenKeys implements AutoCloseable {
 
   /// Remembers a key, unless it is known.
   ///
-  /// @param number its line, from 1
+  /// @param number its line, from 1; or 0 to only look for the key
   /// @return the line on which it occurred before; empty if it is new
   /// @throws IOException if the temporary file cannot be written
   Optional<Long> add(Key key, long number) throws IOException {
     UUID hash = UUID.nameUUIDFromBytes(key.utf8());
     if (first.size() < IN_MEMORY || first.containsKey(hash)) {
-      return Optional.ofNullable(first.putIfAbsent(hash, number));
+      return Optional.ofNullable(number == 0 ? first.get(hash) : first.putIfAbsent(hash, number));
     }
     try {
       if (table.isEmpty()) {
@@ -65,7 +65,9 @@ final class SeenKeys implements AutoCloseable {
     for (int at = 0; at < BUCKET_BYTES; at += SLOT_BYTES) {
       long line = bucket.getLong(at + 2 * Long.BYTES);
       if (line == 0) {
-        write(index, bucket.position(at).putLong(low).putLong(high).putLong(number));
+        if (number > 0) {
+          write(index, bucket.position(at).putLong(low).putLong(high).putLong(number));
+        }
         return Optional.empty();
       }
       if (bucket.getLong(at) == low && bucket.getLong(at + Long.BYTES) == high) {

@@ -4,11 +4,8 @@ import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Reads records from text. Each line is a key, a tab, and the value: all up to the end of the
@@ -29,7 +26,6 @@ public final class TsvReader implements RecordSource {
   private static final Pattern EMPTY = Pattern.compile("\\t*| *");
 
   private final Reader in;
-  private final Consumer<String> warnings;
 
   /// Present if a spreadsheet wrote the file.
   private final Optional<CsvRows> rows;
@@ -41,17 +37,13 @@ public final class TsvReader implements RecordSource {
   private int limit;
   private long number;
   private boolean isCutOff;
-  private final Set<String> told = new HashSet<>();
 
   /// A reader that starts at the beginning of a line.
   ///
   /// @param skipped how many lines of the file stand above that one
   /// @param isText whether the key and the value are cells of a spreadsheet; see [CsvRows]
-  /// @param warnings is told of a line that may not be meant as it is loaded
-  public TsvReader(Reader in, int skipped, boolean isText, Consumer<String> warnings)
-      throws IOException {
+  public TsvReader(Reader in, int skipped, boolean isText) {
     this.in = in;
-    this.warnings = warnings;
     this.number = skipped;
     this.rows = isText ? Optional.of(new CsvRows(in, '\t', skipped + 1)) : Optional.empty();
   }
@@ -98,21 +90,7 @@ public final class TsvReader implements RecordSource {
     if (number == 1 && isCutOff && line.indexOf("\r") >= 0) {
       throw new IOException("line 1 has carriage returns; if they end the lines, add --text");
     }
-    List<String> cells = List.of(line.toString().split("\t", 2));
-    if (cells.size() > 1 && cells.stream().anyMatch(TsvReader::isOfASpreadsheet)) {
-      warnOnce("is loaded with its quotes, spaces or empty columns; to drop them, add --text");
-    }
-    return cells;
-  }
-
-  private static boolean isOfASpreadsheet(String cell) {
-    return !cell.equals(cell.strip()) || cell.startsWith("\"") && cell.endsWith("\"");
-  }
-
-  private void warnOnce(String text) {
-    if (told.add(text)) {
-      warnings.accept("line " + number + " " + text);
-    }
+    return List.of(line.toString().split("\t", 2));
   }
 
   /// Refills the buffer if it is used up.
@@ -145,11 +123,6 @@ public final class TsvReader implements RecordSource {
 
   private RecordLine parse(List<String> cells) throws IOException {
     String first = withoutMark(cells.getFirst());
-    if (cells.size() > 1 && cells.getLast().stripTrailing().contains("\t")) {
-      warnOnce(
-          "has more than two columns, and all but the first are its value; for a table with a"
-              + " header, add --format csv --key COLUMN");
-    }
     try {
       RecordLine.Entry entry =
           cells.size() == 1

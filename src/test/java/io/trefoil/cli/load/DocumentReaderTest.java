@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.core.model.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -118,6 +119,9 @@ class DocumentReaderTest {
       for (long line = 1; line <= 60_000; line++) {
         assertEquals(Optional.empty(), seen.add(new Key("k" + line), line));
       }
+      for (int time = 0; time < 2; time++) {
+        assertEquals(Optional.empty(), seen.add(new Key("only looked for"), 0));
+      }
       for (long line = 1; line <= 60_000; line += 7) {
         assertEquals(Optional.of(line), seen.add(new Key("k" + line), 70_000));
       }
@@ -134,11 +138,14 @@ class DocumentReaderTest {
     List<String> lines = new ArrayList<>();
     try (var source =
         new PrefixedSource(
-            "p/", RecordFile.open(file, format, layout, false, _ -> {}, warnings::add))) {
+            "p/",
+            RecordFile.open(
+                file, format, layout, false, _ -> {}, new Doubts(false, warnings::add)))) {
       for (var next = source.next(); next.isPresent(); next = source.next()) {
         String text =
             switch (next.get()) {
               case RecordLine.Malformed malformed -> malformed.reason();
+              case RecordLine.Skipped skipped -> skipped.reason();
               case RecordLine.Entry entry ->
                   entry.key().text() + " " + new String(entry.value(), StandardCharsets.UTF_8);
             };

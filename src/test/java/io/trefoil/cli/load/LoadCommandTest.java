@@ -43,6 +43,7 @@ class LoadCommandTest {
   void start() throws IOException {
     store = new FakeStore();
     store.clusterId("one");
+    store.listKeys();
   }
 
   @AfterEach
@@ -242,8 +243,57 @@ class LoadCommandTest {
     assertTrue(captured.out().contains("1 missing:\n  line 3 (c): the key has no value\n"));
     assertTrue(
         captured.out().contains("has 3 bytes, the file has 3; the first difference is at byte 1"));
-    assertTrue(
-        store.requests().stream().allMatch(request -> request.startsWith("POST /v1/kv:batch")));
+    assertEquals(
+        List.of("GET /v1/kv?prefix=&limit=1000"),
+        store.requests().stream().filter(each -> !each.startsWith("POST /v1/kv:batch")).toList());
+  }
+
+  @Test
+  void verifyingTellsOfTheKeysUnderThePrefixThatOnlyTheClusterHas() throws IOException {
+    for (String key : List.of("p-revoked", "other")) {
+      store.values().put("/v1/kv/" + key, bytes("old"));
+    }
+    assertEquals(0, run(records(2), "--prefix=p-", "--verify"), captured.err());
+    assertTrue(captured.out().endsWith("1 keys only in Trefoil:\n  p-revoked\n"), captured.out());
+
+    assertEquals(0, run(records(1), "--prefix=p-", "--verify-only", "--json"), captured.err());
+    assertEquals(
+        "{\"count\":2,\"examples\":[\"p-key 1\",\"p-revoked\"]}",
+        json().path("onlyInTrefoil").toString());
+  }
+
+  @Test
+  void aTokenThatMayNotListStillVerifies() throws IOException {
+    store
+        .failingOperations()
+        .put("GET /v1/kv?prefix=&limit=1000", Reply.problem(403, "forbidden", "none", "No."));
+    assertEquals(0, run(records(2), "--verify"), captured.err());
+    assertTrue(captured.err().contains("only Trefoil has were not looked for"), captured.err());
+  }
+
+  @Test
+  void everyRecordThatIsLeftOutIsNamedOnce() throws IOException {
+    Path file = Files.writeString(folder.resolve("f"), "a\t1\n" + "no tab\n".repeat(7));
+    assertEquals(1, run(file, "--verify"));
+    assertTrue(captured.out().contains("line 6: there is no tab"), captured.out());
+    assertEquals(
+        List.of(
+            "trefoil: malformed: line 7: there is no tab after the key",
+            "trefoil: malformed: line 8: there is no tab after the key"),
+        captured.err().lines().toList());
+  }
+
+  @Test
+  void anExportWithoutValuesEmptiesNoKeyUnlessThatIsAccepted() throws IOException {
+    store.values().put("/v1/kv/a", bytes("1"));
+    Path file =
+        Files.writeString(folder.resolve("f"), "{\"count\":0} {\"kvs\":[{\"key\":\"YQ==\"}]}");
+    assertEquals(2, run(file, "--format=etcd"));
+    assertTrue(captured.err().contains("--keys-only"), captured.err());
+    assertArrayEquals(bytes("1"), store.values().get("/v1/kv/a"));
+
+    assertEquals(0, run(file, "--format=etcd", "--lossy"));
+    assertArrayEquals(bytes(""), store.values().get("/v1/kv/a"));
   }
 
   @Test
@@ -397,10 +447,10 @@ class LoadCommandTest {
       delimiter = '|',
       textBlock =
           """
-      etcd   | 1 | has more keys   | {"kvs":[{"key":"YQ=="}],"more":true}
-      etcd   | 1 | has more keys   | {"more":true,"kvs":[{"key":"YQ=="}]}
-      etcd   | 0 | keys only       | {"count":0} {"kvs":[{"key":"YQ=="}]}
-      etcd   | 1 | cut off         | {"kvs":[{"key":"YQ=="}]
+      etcd   | 1 | has more keys   | {"kvs":[{"key":"YQ==","value":""}],"more":true}
+      etcd   | 1 | has more keys   | {"more":true,"kvs":[{"key":"YQ==","value":""}]}
+      etcd   | 1 | cut off         | {"kvs":[{"key":"YQ==","value":""}]
+      etcd   | 2 | -w json         | /app/a
       consul | 2 | cut off         | [{"key":
       consul | 2 | Duplicate field | [{"key":"a","key":"b"}]
       tsv    | 1 | with --values   | {"key":"a","version":"1"}

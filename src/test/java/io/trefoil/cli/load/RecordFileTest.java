@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trefoil.cli.console.Doubts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,12 +26,21 @@ class RecordFileTest {
     for (FileFormat format : FileFormat.values()) {
       assertThrows(
           IOException.class,
-          () -> RecordFile.open(file, format, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
+          () ->
+              RecordFile.open(
+                  file, format, DocumentLayout.NONE, false, _ -> {}, new Doubts(false, _ -> {})));
     }
     Files.writeString(file, "no list");
     assertThrows(
         IOException.class,
-        () -> RecordFile.open(file, FileFormat.ETCD, DocumentLayout.NONE, false, _ -> {}, _ -> {}));
+        () ->
+            RecordFile.open(
+                file,
+                FileFormat.ETCD,
+                DocumentLayout.NONE,
+                false,
+                _ -> {},
+                new Doubts(false, _ -> {})));
 
     assertEquals(List.of(), openFiles().filter(file::equals).toList());
   }

@@ -136,7 +136,7 @@ class RecordPipelineTest {
     pipeline.process(
         new ExportReader(TextFile.open(new ByteArrayInputStream(export)), FileFormat.CONSUL));
     assertEquals(1, pipeline.report().count(RecordOutcome.DONE));
-    assertEquals(1, pipeline.report().count(RecordOutcome.MALFORMED));
+    assertEquals(1, pipeline.report().count(RecordOutcome.STOPPED));
   }
 
   private RecordPipeline pipeline(
@@ -156,7 +156,7 @@ class RecordPipelineTest {
   }
 
   private static TsvReader reader(String text) throws IOException {
-    return new TsvReader(new StringReader(text), 0, false, _ -> {});
+    return new TsvReader(new StringReader(text), 0, false);
   }
 
   private static List<RecordResult> done(List<RecordLine.Entry> group) {

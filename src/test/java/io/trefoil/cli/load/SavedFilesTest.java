@@ -3,16 +3,21 @@ package io.trefoil.cli.load;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.FakeStore;
+import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +49,10 @@ class SavedFilesTest {
         "id\tname\r1\tÅsa\r2\tTom\r",
         "'id'|'name'\r\n'1'|'Åsa'\r\n2|Tom\r\n",
         "sep=;\nid;name\n1;Åsa\n2;Tom\n",
-        "ID,NAME\n1,Åsa\n2,Tom\n",
         "id\u00a0,\u00a0name\n1,Åsa\n2,Tom\n",
         "id , name\n1, Åsa \n 2 , 'Tom' \n",
         "id,name\n1,Åsa\nid,name\n2,Tom\n",
-        "id,name\n1,Åsa\n\uFEFF'ID','Name',\n2,Tom,\n",
+        "id,name\n1,Åsa\n\uFEFF'id','name',\n2,Tom\n",
         ",\n\nid,name\n1,Åsa\n  \n2,Tom\n,\n,\n",
         ",id,,name,,\n,1,,Åsa,,\n,2,,Tom\n"
       })
@@ -58,18 +62,75 @@ class SavedFilesTest {
   }
 
   @Test
-  void aRepeatedHeaderMayHaveAnotherOrder() throws IOException {
-    assertEquals(0, load("id,name\nid,Indonesian\nname,id\nThai,th\n", UTF_8, CSV), this::told);
-    assertEquals(
-        Map.of("id", "{'id':'id','name':'Indonesian'}", "th", "{'name':'Thai','id':'th'}"),
-        stored());
+  void aRepeatedHeaderIsReportedAsLeftOut() throws IOException {
+    assertEquals(0, load("id,name\n1,Åsa\nid,name\n2,Tom\n", UTF_8, CSV), this::told);
+    assertTrue(told().contains("1 skipped:\n  line 3: it repeats the header"), this::told);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'id,name\n1,a\nname,id\n2,b\n' | name",
+        "'id,name\n1,a\nID,Name\n2,b\n' | ID",
+        "'id,name\n1,a\nName,Id\n2,b\n' | Name",
+        "'id,,name\n1,,a\nid,name,\n2,,b\n' | id",
+        "'id\n1\nid\n2\n'               | id",
+        "'id,n\n1,2\nTotal,2\n,\n'      | Total"
+      })
+  void aRowThatMayBeNoRecordEndsTheLoadUnlessItIsAccepted(String text, String key)
+      throws IOException {
+    assertEquals(1, load(text, UTF_8, CSV), this::told);
+    assertTrue(told().contains("line 3 looks like a"), this::told);
+    assertEquals(Set.of("1"), stored().keySet());
+
+    assertEquals(0, load(text, UTF_8, CSV + " --lossy"), this::told);
+    assertTrue(stored().get(key).startsWith("{'id':'" + key + "'"), this::told);
   }
 
   @Test
-  void withOneColumnARepeatedHeaderMayBeARecord() throws IOException {
-    assertEquals(0, load("id\nen\nid\n", UTF_8, CSV), this::told);
-    assertEquals(Map.of("en", "{'id':'en'}", "id", "{'id':'id'}"), stored());
-    assertTrue(told().contains("line 3 looks like the header"), this::told);
+  void aTotalAboveOtherRowsIsARecord() throws IOException {
+    assertEquals(0, load("id,n\ntotal,1\nsum,2\n\nx,3\n", UTF_8, CSV), this::told);
+    assertEquals(Set.of("total", "sum", "x"), stored().keySet());
+    assertFalse(told().contains("looks like"), this::told);
+  }
+
+  @Test
+  void anEarlyEndIsToldHoweverManyRowsWereMalformed() throws IOException {
+    String text = "id,name\n1\n2\n3\n4\n5\n6,Ann\n7,'a \\'big\\' one'\n8,Tom\n9,Eva\n";
+    for (String option : List.of("", " --json", " --dry-run", " --verify-only")) {
+      assertEquals(1, load(text, UTF_8, CSV + option));
+      assertTrue(
+          console.out().contains("nothing after line 7 was read: line 8 has a wrong quote"),
+          this::told);
+    }
+  }
+
+  @Test
+  void onlySpacesAreDroppedAroundACell() throws IOException {
+    String text = "id,a,b\n1, \u001b[1m\u001d ,\tx\u0007\n";
+    assertEquals(0, load(text, UTF_8, CSV), this::told);
+    assertEquals(Map.of("1", "{'id':'1','a':'\\u001B[1m\\u001D','b':'\\tx\\u0007'}"), stored());
+    assertEquals(0, load("1\t\u001b[1m\u001d \n", UTF_8, "--text"), this::told);
+    assertEquals(Map.of("1", "\u001b[1m\u001d"), stored());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "`id,a\n1,x~\n`  | --format=csv --key=id | line 2 has a NUL",
+        "`\u00ed\u00da~` | --format=etcd         | -w json",
+        "`ID,Id\n1,2\n`       | --format=csv --key=id | [ID, Id]",
+        "`{'features':[{'id':'a'},\n{'id':'b'}]}` | --format=json --key=id | jq -c '.features[]'",
+        "`{'features':[{'id':'a'},{'id':'b'}]}`   | --format=json --key=id | jq -c '.features[]'"
+      })
+  void aFileOfAnotherKindIsToldWithItsCause(String text, String options, String cause)
+      throws IOException {
+    assertNotEquals(0, load(text.replace('~', '\0'), ISO_8859_1, options));
+    assertTrue(told().contains(cause) && !told().contains("is not JSON"), this::told);
+    assertEquals(Map.of(), stored());
   }
 
   @Test
@@ -83,10 +144,12 @@ class SavedFilesTest {
     assertEquals(Map.of("a", "Åsa"), stored());
   }
 
-  @Test
-  void namesKeepTheirCaseIfTheKeyIsSpeltAsInTheHeader() throws IOException {
-    assertEquals(0, load("id,firstName\n1,Åsa\n", UTF_8, CSV), this::told);
-    assertEquals(Map.of("1", "{'id':'1','firstName':'Åsa'}"), stored());
+  @ParameterizedTest
+  @CsvSource({"id, id", "ID, id", "id, ID", "Id, iD"})
+  void namesAreStoredAsTheFileHasThem(String column, String key) throws IOException {
+    String text = column + ",firstName\n1,Åsa\n";
+    assertEquals(0, load(text, UTF_8, "--format=csv --key=" + key), this::told);
+    assertEquals(Map.of("1", "{'" + column + "':'1','firstName':'Åsa'}"), stored());
   }
 
   @ParameterizedTest
@@ -190,13 +253,18 @@ class SavedFilesTest {
         "'a\t1\nb\t 2\n'        | --format=tsv          | line 2 is loaded with its quotes, spaces",
         "'a\t1\nb\t2\tx\n'      | --format=tsv          | line 2 has more than two columns",
         "'a\t1\nb\t2\tx\n'      | --text                | line 2 has more than two columns",
-        "'id,n\n1,2\nTotal,2\n' | --format=csv --key=id | line 3 looks like a total"
+        "'id,n\n1,2\n2,3'       | --format=csv --key=id | the last line has no line feed"
       })
-  void whatMayNotBeMeantAsItIsLoadedGetsAWarning(String text, String options, String warning)
+  void aWarningComesOnceAndBeforeAnyRecordIsSent(String text, String options, String warning)
       throws IOException {
-    assertEquals(0, load(text, UTF_8, options), this::told);
+    assertEquals(0, load(text, UTF_8, options + " --existing=refuse"), this::told);
     assertEquals(2, stored().size());
-    assertTrue(told().contains(warning), this::told);
+    assertEquals(1, told().lines().filter(line -> line.contains(warning)).count(), this::told);
+
+    store.failingOperations().put("POST /v1/kv:batch", Reply.problem(503, "timeout", "none", "-"));
+    assertEquals(3, load(text, UTF_8, options + " --retry-timeout=0"), this::told);
+    String err = console.err();
+    assertTrue(err.indexOf(warning) < err.indexOf("not all records were written"), err);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.trefoil.cli.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.core.model.Key;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,7 +51,13 @@ class TsvReaderTest {
     assertThrows(
         IOException.class,
         () ->
-            RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})
+            RecordFile.open(
+                    file,
+                    FileFormat.TSV,
+                    DocumentLayout.NONE,
+                    false,
+                    _ -> {},
+                    new Doubts(false, _ -> {}))
                 .close());
   }
 
@@ -80,7 +87,12 @@ class TsvReaderTest {
     AtomicLong consumed = new AtomicLong();
     try (RecordSource reader =
         RecordFile.open(
-            file, FileFormat.TSV, DocumentLayout.NONE, false, consumed::addAndGet, _ -> {})) {
+            file,
+            FileFormat.TSV,
+            DocumentLayout.NONE,
+            false,
+            consumed::addAndGet,
+            new Doubts(false, _ -> {}))) {
       assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
     }
     assertEquals(Files.size(file), consumed.get());
@@ -91,7 +103,13 @@ class TsvReaderTest {
   void aFileTooShortToBePackedIsNot(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("records"), text);
     try (RecordSource reader =
-        RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})) {
+        RecordFile.open(
+            file,
+            FileFormat.TSV,
+            DocumentLayout.NONE,
+            false,
+            _ -> {},
+            new Doubts(false, _ -> {}))) {
       assertEquals(text.length(), all(reader).size());
     }
   }
@@ -111,7 +129,7 @@ class TsvReaderTest {
             DocumentLayout.NONE,
             false,
             _ -> {},
-            _ -> {})) {
+            new Doubts(false, _ -> {}))) {
       assertEquals(List.of(entry(1, "a", "1"), entry(2, "b", "2")), all(reader));
     }
     both[first.length]++;
@@ -119,7 +137,13 @@ class TsvReaderTest {
     assertThrows(
         ZipException.class,
         () ->
-            RecordFile.open(file, FileFormat.TSV, DocumentLayout.NONE, false, _ -> {}, _ -> {})
+            RecordFile.open(
+                    file,
+                    FileFormat.TSV,
+                    DocumentLayout.NONE,
+                    false,
+                    _ -> {},
+                    new Doubts(false, _ -> {}))
                 .close());
   }
 
@@ -132,7 +156,7 @@ class TsvReaderTest {
   }
 
   private static List<RecordLine> lines(String text) throws IOException {
-    try (TsvReader reader = new TsvReader(new StringReader(text), 0, false, _ -> {})) {
+    try (TsvReader reader = new TsvReader(new StringReader(text), 0, false)) {
       return all(reader);
     }
   }

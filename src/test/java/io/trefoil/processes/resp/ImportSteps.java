@@ -59,15 +59,23 @@ record ImportSteps(RespCluster cluster, ValkeyServer valkey) {
 
       source.run(commands("SELECT 5; DEL n7; REPLICAOF 127.0.0.1 1"));
       try {
+        String replica = valkey.url() + "/5";
+        SameRepliesIT.withoutStall(target.run(commands("SELECT 5; SET n1 current")));
+        assertEquals(ExitCode.USAGE.code(), console.run("load", replica, node, token));
+        assertTrue(console.err().contains("has no connection to its master"), console::err);
+        assertEquals(
+            "current",
+            SameRepliesIT.withoutStall(target.run(commands("GET n1"))).getFirst().text());
         assertEquals(
             ExitCode.OK.code(),
-            console.run("load", valkey.url() + "/5", "--verify", node, token, Retrying.OPTION),
+            console.run("load", replica, "--lossy", "--verify", node, token, Retrying.OPTION),
             console::err);
       } finally {
         source.run(commands("REPLICAOF NO ONE"));
       }
       assertTrue(console.out().contains("1,200 replaced:"), console::out);
-      assertTrue(console.err().contains("has no connection to its master"), console::err);
+      assertTrue(
+          console.out().contains("1 keys only in Trefoil:\n  trefoil/resp/5/n7\n"), console::out);
 
       assertEquals(
           ExitCode.OK.code(),

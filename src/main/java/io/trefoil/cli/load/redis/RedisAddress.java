@@ -1,5 +1,8 @@
 package io.trefoil.cli.load.redis;
 
+import io.trefoil.client.ListedKey;
+import io.trefoil.client.Trefoil;
+import io.trefoil.service.StoredKeys;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLDecoder;
@@ -8,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A server, as `redis://USER:PASSWORD@HOST:PORT/DATABASE` names it. Only the host is required.
@@ -35,7 +39,8 @@ public record RedisAddress(
 
   /// Reads an address.
   ///
-  /// @param password for an address without one
+  /// @param password for an address without one. With it, a single word before `@` is the user;
+  ///   without it, that word is the password, as for `redis-cli`
   /// @throws IOException if it is malformed. The message does not repeat it, because of the
   ///   password
   public static RedisAddress parse(String text, Optional<String> password) throws IOException {
@@ -45,10 +50,11 @@ public record RedisAddress(
       throw new IOException(
           "the address must be like redis://USER:PASSWORD@HOST:PORT/DATABASE, with %25 for a percent sign; only HOST is required");
     }
+    boolean hasOnlyUser = url.group("user") == null && password.isPresent();
+    Optional<String> user = part(url, hasOnlyUser ? "password" : "user");
     List<String> credentials =
-        part(url, "password")
-            .or(() -> password)
-            .map(secret -> Stream.concat(part(url, "user").stream(), Stream.of(secret)).toList())
+        (hasOnlyUser ? password : part(url, "password").or(() -> password))
+            .map(secret -> Stream.concat(user.stream(), Stream.of(secret)).toList())
             .orElse(List.of());
     return new RedisAddress(
         url.group("host"),
@@ -56,6 +62,24 @@ public record RedisAddress(
         part(url, "tls").isPresent(),
         credentials,
         part(url, "database").map(Integer::valueOf));
+  }
+
+  /// Lists the keys of a cluster that could be copies from this server.
+  ///
+  /// @param prefix stands before the name of each key
+  public List<Stream<ListedKey>> listingsIn(Trefoil cluster, String prefix) {
+    return IntStream.range(0, StoredKeys.DATABASES)
+        .filter(number -> database.orElse(number) == number)
+        .boxed()
+        .flatMap(
+            number -> StoredKeys.prefixes(number, prefix.getBytes(StandardCharsets.UTF_8)).stream())
+        .map(
+            stored -> cluster.list(stored).filter(key -> isEscaped(key.key()) == isEscaped(stored)))
+        .toList();
+  }
+
+  private static boolean isEscaped(String key) {
+    return key.startsWith(StoredKeys.RESERVED);
   }
 
   private static Optional<String> part(Matcher url, String name) {

@@ -1,6 +1,7 @@
 package io.trefoil.cli.load.redis;
 
 import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.Doubts;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.core.model.Value;
@@ -19,10 +20,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -36,19 +37,23 @@ public final class RedisExport {
   /// How Redis and Valkey say that some fields of hashes expire.
   private static final String FIELDS_EXPIRE = ".*(subexpiry|keys_with_volatile_items)=[1-9].*";
 
-  /// Lines of INFO which show that a server's data may not be current and complete, with their
-  /// warnings.
-  private static final List<Map.Entry<String, String>> DOUBTS =
+  /// A line of INFO which shows that a server's data may not be current and complete.
+  private record Sign(String line, String doubt, String remedy) {}
+
+  private static final List<Sign> SIGNS =
       List.of(
-          Map.entry(
-              "cluster_enabled:1", "has only a part of a Redis Cluster; load each of its masters"),
-          Map.entry(
-              "role:(slave|replica)", "is a replica, and may be behind; load its master instead"),
-          Map.entry(
+          new Sign(
               "master_link_status:down",
-              "has no connection to its master, so its data may be old or incomplete"),
-          Map.entry("(async_)?loading:1", "is still loading its data"),
-          Map.entry("evicted_keys:[1-9].*", "has evicted keys for lack of memory"));
+              "has no connection to its master, so its data may be old or incomplete",
+              "load its master"),
+          new Sign("role:(slave|replica)", "is a replica, and may be behind", "load its master"),
+          new Sign("(async_)?loading:1", "is still loading its data", "wait"),
+          new Sign(
+              "evicted_keys:[1-9].*",
+              "has evicted keys for lack of memory",
+              "write them there again and run CONFIG RESETSTAT"));
+
+  private static final Pattern MASTER = Pattern.compile("(?m)^master\\d+:.*address=([^,\\s]+)");
 
   private record Database(int number, long keys, boolean hasExpiringFields) {}
 
@@ -77,14 +82,17 @@ public final class RedisExport {
       Optional<Path> authorities,
       String prefix,
       Writer lines,
-      Console console)
+      Console console,
+      Doubts doubts)
       throws IOException {
     try (var server = new RedisConnection(address, authorities)) {
       var export = new RedisExport(server, prefix, lines);
       String before = export.info("default");
-      DOUBTS.stream()
-          .filter(doubt -> before.lines().anyMatch(line -> line.matches(doubt.getKey())))
-          .forEach(doubt -> console.message("warning: " + address + " " + doubt.getValue()));
+      refuseSentinel(before);
+      check(before, doubts);
+      if (has(before, "cluster_enabled:1")) {
+        console.message(address + " has only a part of a Redis Cluster; load each of its masters");
+      }
       List<Database> databases =
           export
               .databases()
@@ -101,11 +109,10 @@ public final class RedisExport {
           export.copy(database, progress);
         }
       }
-      if (!changes(before).equals(changes(export.info("default")))) {
-        console.message(
-            "warning: "
-                + address
-                + " may have changed while it was read; stop its writers, and load it again");
+      String after = export.info("default");
+      check(after, doubts);
+      if (!changes(before).equals(changes(after))) {
+        doubts.raise("the source may have changed while it was read", "stop its writers");
       }
       return export.leftOut;
     } catch (IOException | CommandException | IllegalArgumentException failure) {
@@ -113,8 +120,35 @@ public final class RedisExport {
     }
   }
 
+  private static void refuseSentinel(String info) throws IOException {
+    if (has(info, "(redis|server)_mode:sentinel")) {
+      throw new IOException(
+          "it is a Sentinel; load its master: "
+              + MASTER
+                  .matcher(info)
+                  .results()
+                  .map(each -> each.group(1))
+                  .collect(Collectors.joining(" or ")));
+    }
+  }
+
+  private static void check(String info, Doubts doubts) throws IOException {
+    for (Sign sign : SIGNS) {
+      if (has(info, sign.line)) {
+        doubts.raise("the source " + sign.doubt, sign.remedy);
+      }
+    }
+  }
+
+  private static boolean has(String info, String pattern) {
+    return info.lines().anyMatch(line -> line.matches(pattern));
+  }
+
+  /// A save resets the count of changes, so its time counts too.
   private static List<String> changes(String info) {
-    return info.lines().filter(line -> line.startsWith("rdb_changes_since_last_save:")).toList();
+    return info.lines()
+        .filter(line -> line.matches("rdb_(changes_since_last_save|last_save_time):.*"))
+        .toList();
   }
 
   private static String reason(Exception failure) {
