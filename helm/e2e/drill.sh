@@ -4,7 +4,7 @@
 bucket=s3://backups/e2e
 
 drill() {
-  local token round revision
+  local token round revision id
   token=$(openssl rand -hex 24)
   s3_secret=$(openssl rand -hex 24)
   kubectl "${in_context[@]}" create namespace "$outside" >/dev/null
@@ -22,6 +22,8 @@ drill() {
     step "round $round: makes a backup, and then a write that will be lost"
     load_records "round-$round"
     back_up e2e-backup
+    # In the second round, the bucket has the backups of two clusters.
+    [ "$round" = 1 ] || id=$(trefoil "$set_name-0" cluster --json | sed -n 's/^  "id" : "\(.*\)",$/\1/p')
     trefoil "$set_name-0" put e2e/0 too-late
     await_application "current, $records keys, live too-late, read too-late"
 
@@ -31,7 +33,7 @@ drill() {
 
     step "round $round: installs with restore.from, and compares all keys"
     give_credentials
-    upgrade --set "restore.from=$bucket"
+    upgrade --set "restore.from=$bucket" --set-string "restore.clusterId=${id-}"
     k logs "job/$set_name-restore"
     settle
     check

@@ -88,6 +88,9 @@ restore:
   # `backup.existingClaim`. Add /FOLDER to choose a backup. Helm's --timeout must cover the restore. Remove the
   # value afterwards; that restarts no pod.
   from: ""
+  # -- Id of the cluster whose newest backup is restored. It is needed if the place has backups of several clusters,
+  # as after an earlier recovery; the job's log then lists them.
+  clusterId: ""
 
 access:
   # -- Secret that says who may use the HTTP API (docs/operations/security.md). Its entry `tokens` is the file that

@@ -10,7 +10,9 @@ metadata:
 {{- if $from }}
 data:
   TREFOIL_CLUSTER_AWAIT_RESTORE: "true"
-{{- $script := `trefoil await-stable --wait 600 && exec trefoil restore "$1" --open --other-cluster` }}
+{{- $script := `trefoil await-stable --wait 600 && exec trefoil restore --open "$@"` }}
+{{- $command := list "sh" "-c" $script "restore" $from }}
+{{- with .Values.restore.clusterId }}{{ $command = append $command (printf "--cluster-id=%s" .) }}{{ end }}
 ---
 # Restores the backup and opens the cluster. If it fails, the cluster stays closed, and the next upgrade tries again.
 # In a cluster that it has opened, it does nothing. The job stays for a day, because its log says whether clients follow.
@@ -27,5 +29,5 @@ metadata:
 spec:
   backoffLimit: 2
   ttlSecondsAfterFinished: 86400
-  template: {{- include "trefoil.backupPod" (dict "root" $ "name" "restore" "command" (list "sh" "-c" $script "restore" $from) "target" $from) | nindent 4 }}
+  template: {{- include "trefoil.backupPod" (dict "root" $ "name" "restore" "command" $command "target" $from) | nindent 4 }}
 {{- end }}

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.backup.file.BackupTarget;
-import io.trefoil.cli.backup.file.Backups;
+import io.trefoil.cli.backup.file.ForeignBackup;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
@@ -181,8 +181,7 @@ class TransfersIT {
   private static Map<String, Long> balancesIn(Path path) {
     Map<String, Long> balances = new TreeMap<>();
     try (BackupTarget target = BackupTarget.of(path.toString(), Duration.ZERO)) {
-      new Backups(target)
-          .choose(true, _ -> {})
+      ForeignBackup.lastIn(target)
           .forEach(saved -> balances.put(saved.key().text(), number(saved.value())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -82,8 +82,16 @@ class ChartBackupTest {
     Job job = chart.one(Job.class, "birch-trefoil-restore");
     assertEquals("post-install,post-upgrade", job.getMetadata().getAnnotations().get(Chart.HOOK));
     List<String> command = container(restore(chart)).getCommand();
-    assertTrue(command.get(2).endsWith("trefoil restore \"$1\" --open --other-cluster"));
+    assertTrue(command.get(2).endsWith("trefoil restore --open \"$@\""));
     assertEquals("s3://vault/wood", command.getLast());
+  }
+
+  @Test
+  void theRestoreCanNameItsCluster() {
+    Chart chart = Chart.of("restore: {from: 's3://vault/wood', clusterId: 5f1c9e0a77b3d214}");
+    assertEquals(
+        List.of("restore", "s3://vault/wood", "--cluster-id=5f1c9e0a77b3d214"),
+        container(restore(chart)).getCommand().stream().skip(3).toList());
   }
 
   @Test

@@ -81,7 +81,9 @@ class EarlierDataIT {
     int port = Ports.free(1, 1);
     try (var node = start(folder, port)) {
       assertEquals(
-          0, console.run("restore", folder + "/backup", "-e", node.endpoint()), console.err());
+          0,
+          console.run("restore", folder + "/backup", "--other-cluster", "-e", node.endpoint()),
+          console.err());
       assertHasAll(node, port);
     }
   }

@@ -10,6 +10,7 @@ import io.trefoil.cli.backup.file.RetentionPolicy;
 import io.trefoil.cli.client.EndpointOptions;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.OptionCheck;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.console.ResultCommand;
@@ -84,6 +85,10 @@ public final class BackupCommand extends ResultCommand {
                 why ->
                     console.message(
                         "the backup is complete, but the cluster has not recorded it: " + why));
+      } else if (backup.manifest().records() == 0) {
+        console.message(
+            "warning: no key begins with '%s', so the backup is empty; a prefix is text, not a pattern"
+                .formatted(OneLine.of(options.prefix())));
       }
       if (retention.isPresent()) {
         prune(backups, backup, retention.get());

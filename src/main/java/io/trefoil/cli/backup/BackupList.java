@@ -12,7 +12,7 @@ import java.util.List;
 final class BackupList {
 
   private static final List<String> COLUMNS =
-      List.of("backup", "state", "cluster", "prefix", "records", "size", "replaces");
+      List.of("backup", "state", "cluster", "prefix", "records", "size", "clusterId", "replaces");
 
   private BackupList() {}
 

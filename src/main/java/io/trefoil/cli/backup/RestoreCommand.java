@@ -3,6 +3,7 @@ package io.trefoil.cli.backup;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.BackupChoice;
 import io.trefoil.cli.backup.file.BackupTarget;
 import io.trefoil.cli.backup.file.Backups;
 import io.trefoil.cli.backup.file.FileSummary;
@@ -71,7 +72,8 @@ public final class RestoreCommand extends ResultCommand {
               "--exact",
               "--dry-run",
               "--key",
-              "--prefix"),
+              "--prefix",
+              "--cluster-id"),
           List.of("--check", "--open", "--verify", "--exact", "--dry-run"),
           List.of("--open", "--key", "--prefix", "--existing"),
           List.of("--exact", "--existing"),
@@ -86,7 +88,9 @@ public final class RestoreCommand extends ResultCommand {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "One backup, or the folder or s3://BUCKET/PATH whose newest backup is taken.")
+      description =
+          "One backup, or the folder or s3://BUCKET/PATH of several. A running cluster takes the"
+              + " newest one with its own id. A closed cluster takes the newest one if all have the same id.")
   private String address;
 
   @Option(
@@ -142,8 +146,14 @@ public final class RestoreCommand extends ResultCommand {
 
   @Option(
       names = "--other-cluster",
-      description = "Allow a restore into a cluster with a different name.")
+      description = "Let a running cluster take a backup with another cluster's id.")
   private boolean otherCluster;
+
+  @Option(
+      names = "--cluster-id",
+      paramLabel = "ID",
+      description = "Take the newest backup of the cluster with this id, which --list shows.")
+  private String clusterId;
 
   @Spec private CommandSpec ownSpec;
 
@@ -160,7 +170,9 @@ public final class RestoreCommand extends ResultCommand {
   protected void run() throws InterruptedException {
     checkOptions();
     report = new RestoreReport(console, isJson());
-    if (open && !waitsForRestore(state())) {
+    Optional<ClusterRecords.ClusterState> cluster =
+        listOnly || checkOnly ? Optional.empty() : Optional.of(state());
+    if (open && !waitsForRestore(cluster.orElseThrow())) {
       report.finish();
       return;
     }
@@ -170,7 +182,7 @@ public final class RestoreCommand extends ResultCommand {
         printResult(list, BackupList.text(list));
         return;
       }
-      Backup backup = new Backups(target).choose(open, console::message);
+      Backup backup = choose(target, cluster.flatMap(this::requiredId));
       KeySelection selection = select(backup.manifest());
       check(backup, selection);
       if (!checkOnly) {
@@ -219,6 +231,19 @@ public final class RestoreCommand extends ResultCommand {
           json -> json.put("opened", false));
     }
     return state.phase() == Phase.CLOSED;
+  }
+
+  /// The id that a backup must have for this cluster; empty if any will do.
+  private Optional<String> requiredId(ClusterRecords.ClusterState state) {
+    return Optional.of(state.origin().clusterId())
+        .filter(_ -> state.phase() != Phase.CLOSED && !otherCluster);
+  }
+
+  private Backup choose(BackupTarget target, Optional<String> required) throws IOException {
+    var line = new RestoreLine(ownSpec.commandLine().getParseResult());
+    return new BackupChoice(
+            target, (folder, id) -> line.forBackup(folder, !required.orElse(id).equals(id)))
+        .choose(Optional.ofNullable(clusterId).or(() -> required), open, console::message);
   }
 
   private KeySelection select(Manifest manifest) {
@@ -294,7 +319,7 @@ public final class RestoreCommand extends ResultCommand {
       return;
     }
     boolean isClosed = state.phase() == Phase.CLOSED;
-    requireAllowed(backup.manifest().origin(), state.origin(), isClosed);
+    requireAllowed(backup.manifest().origin().clusterId(), state);
     List<String> descent =
         open && state.version() >= RestoreState.LATER_VERSION
             ? backup.descentOfSuccessor()
@@ -327,14 +352,14 @@ public final class RestoreCommand extends ResultCommand {
     }
   }
 
-  private void requireAllowed(SourceCluster origin, SourceCluster target, boolean isClosed) {
-    if (!otherCluster && !origin.cluster().equals(target.cluster())) {
+  private void requireAllowed(String id, ClusterRecords.ClusterState state) {
+    if (!requiredId(state).orElse(id).equals(id)) {
       throw new CommandFailedException(
           ExitCode.REFUSED,
-          "the backup is of cluster '%s', but this is cluster '%s'; to restore it anyway, add --other-cluster"
-              .formatted(origin.cluster(), target.cluster()));
+          "the backup is of cluster %s, but this is cluster %s; to restore it anyway, add --other-cluster"
+              .formatted(id, state.origin().clusterId()));
     }
-    if (exact && !isClosed && !isDryRun && !isConfirmed) {
+    if (exact && state.phase() != Phase.CLOSED && !isDryRun && !isConfirmed) {
       throw new CommandFailedException(
           ExitCode.USAGE,
           "--exact overwrites and deletes keys of a running cluster. See which with --dry-run, stop"

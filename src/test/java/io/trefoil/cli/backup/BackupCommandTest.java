@@ -2,6 +2,7 @@ package io.trefoil.cli.backup;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -223,11 +224,21 @@ class BackupCommandTest {
   }
 
   @Test
-  void aClusterOfAnotherNameIsRefusedUnlessAskedFor() throws IOException {
+  void aPrefixThatNoKeyHasIsTold() {
+    assertEquals(0, run("put", "orders/1", "x"));
+    assertEquals(0, run("backup", saved.toString(), "--prefix=orders/*"));
+    assertTrue(captured.err().contains("no key begins with 'orders/*'"), captured.err());
+    assertEquals(0, run("backup", saved.toString(), "--prefix=orders/"));
+    assertFalse(captured.err().contains("no key"), captured.err());
+  }
+
+  @Test
+  void anotherClusterIsRefusedUnlessAskedForAlthoughItHasTheSameName() throws IOException {
     Files.createDirectories(saved);
-    ForeignBackup.write(saved, "elsewhere", "from elsewhere");
+    ForeignBackup.write(
+        saved, RealNode.request().get("/v1/cluster").path("name"), "from elsewhere");
     assertEquals(1, run("restore", saved.toString()));
-    assertTrue(captured.err().contains("of cluster 'elsewhere'"), captured.err());
+    assertTrue(captured.err().contains("cluster 00000000000000ff"), captured.err());
     assertEquals(0, run("restore", saved.toString(), "--other-cluster"), captured.err());
     assertEquals(0, run("get", "from elsewhere"));
   }

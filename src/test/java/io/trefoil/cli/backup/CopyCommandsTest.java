@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What backup and restore do with several clusters, and with folders that lack something.
 class CopyCommandsTest {
 
+  /// The id that a [ForeignBackup] has.
+  private static final String ID = "00000000000000ff";
+
   private static final String SNAPSHOT = "0".repeat(32);
   private static final String PAGE = "/v1/snapshots/" + SNAPSHOT + "?prefix=&to=1&from=0";
 
@@ -42,7 +47,7 @@ class CopyCommandsTest {
 
   @BeforeEach
   void start() throws IOException {
-    store = cluster("00000000000000aa");
+    store = cluster(ID);
     other = cluster("00000000000000bb");
   }
 
@@ -123,6 +128,84 @@ class CopyCommandsTest {
     assertTrue(captured.err().contains("skipped (expired): over\n"), captured.err());
   }
 
+  @Test
+  void aRunningClusterTakesItsOwnBackupAndNotThatOfARehearsal() {
+    Path saved = backUpWithRehearsal();
+
+    assertEquals(0, captured.run("restore", saved.toString(), "-e", store.endpoint()));
+
+    assertArrayEquals("real".getBytes(StandardCharsets.UTF_8), store.values().get("/v1/kv/k"));
+  }
+
+  @Test
+  void aClosedClusterListsTheIdsWithCommandsThatAShellRuns() throws Exception {
+    Path saved = backUpWithRehearsal();
+    closeWith("k text/plain AA==");
+    assertEquals(
+        1, captured.run("restore", saved.toString(), "--key=k", "--json", "-e", store.endpoint()));
+    assertFalse(store.values().containsKey("/v1/kv/k"));
+
+    assertEquals(List.of("real", "test"), valuesAfterEachListedCommand());
+  }
+
+  @Test
+  void aRunningClusterWithoutABackupListsTheOthers() throws Exception {
+    Path saved = backUpWithRehearsal();
+    answer(store, "/v1/cluster", view("00000000000000cc", 1));
+    assertEquals(
+        1,
+        captured.run("restore", saved.toString(), "--existing=overwrite", "-e", store.endpoint()));
+
+    assertEquals(List.of("real", "test"), valuesAfterEachListedCommand());
+  }
+
+  @Test
+  void anIdChoosesAmongTheClustersOfATarget() {
+    String saved = backUpWithRehearsal().toString();
+    assertEquals(1, captured.run("restore", saved, "--check"));
+    assertEquals(0, captured.run("restore", saved, "--check", "--cluster-id", ID));
+    assertTrue(captured.out().contains("-" + ID + " is complete"), captured.out());
+
+    String rehearsal = "--cluster-id=00000000000000bb";
+    assertEquals(1, captured.run("restore", saved, rehearsal, "-e", store.endpoint()));
+    assertEquals(1, captured.run("restore", saved, "--other-cluster", "-e", store.endpoint()));
+    assertEquals(
+        0, captured.run("restore", saved, rehearsal, "--other-cluster", "-e", store.endpoint()));
+    assertArrayEquals("test".getBytes(StandardCharsets.UTF_8), store.values().get("/v1/kv/k"));
+  }
+
+  /// Backs up `k=real`, and then `k=test` from a cluster that was restored from that backup.
+  private Path backUpWithRehearsal() {
+    Path saved = folder.resolve("it's $saved");
+    String page =
+        "{\"records\": [{\"key\": \"k\", \"contentType\": \"a/b\", \"value\": \"%s\"}], \"next\": null}";
+    answer(store, PAGE, page.formatted("real"));
+    answer(other, PAGE, page.formatted("test"));
+    answer(
+        other,
+        "/v1/cluster",
+        view("00000000000000bb", 1).replace("\"epoch", "\"replaces\": \"" + ID + "\", \"epoch"));
+    for (FakeStore cluster : List.of(store, other)) {
+      assertEquals(
+          0, captured.run("backup", saved.toString(), "-e", cluster.endpoint()), captured.err());
+    }
+    return saved;
+  }
+
+  private List<String> valuesAfterEachListedCommand() throws Exception {
+    store.listKeys();
+    List<String> values = new ArrayList<>();
+    for (String line :
+        captured.err().lines().filter(each -> each.contains("trefoil restore")).toList()) {
+      String script = "trefoil() { printf '%s\\n' \"$@\"; }\n" + line;
+      try (var words = new ProcessBuilder("sh", "-c", script).start().inputReader()) {
+        assertEquals(0, captured.run(words.lines().toArray(String[]::new)), captured.err());
+      }
+      values.add(new String(store.values().get("/v1/kv/k"), StandardCharsets.UTF_8));
+    }
+    return values;
+  }
+
   /// Such as a node of an earlier release.
   @Test
   void aBackupSucceedsAlthoughTheClusterDoesNotRecordIt() {
@@ -171,7 +254,7 @@ class CopyCommandsTest {
 
   /// @param record what the snapshot has: a key, a media type and a value in Base64
   private void closeWith(String record) {
-    String open = view("00000000000000aa", 1);
+    String open = view(ID, 1);
     answer(store, "/v1/cluster", open.replace("\"epoch", "\"state\": \"closed\", \"epoch"));
     answer(store, LISTING, "{\"keys\": [], \"next\": null}");
     answer(

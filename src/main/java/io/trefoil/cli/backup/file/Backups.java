@@ -37,6 +37,9 @@ public record Backups(BackupTarget target) {
   /// So many histories are read for a new backup, so that a large target does not slow it down.
   private static final int HISTORIES = 64;
 
+  /// The name of a backup that is the target itself.
+  static final String ITSELF = ".";
+
   /// A folder of the target.
   public sealed interface Folder {
 
@@ -45,6 +48,11 @@ public record Backups(BackupTarget target) {
 
     /// Its [order][BackupHistory#order], or its time if it has no history.
     Instant order();
+
+    /// The id of the cluster that it is a backup of.
+    default String clusterId() {
+      return name().substring(name().lastIndexOf('-') + 1);
+    }
   }
 
   /// A backup with a valid manifest. Its other files have not been read.
@@ -75,6 +83,11 @@ public record Backups(BackupTarget target) {
     @Override
     public Instant order() {
       return history.map(BackupHistory::order).orElse(begun);
+    }
+
+    @Override
+    public String clusterId() {
+      return origin.clusterId();
     }
 
     /// The name that its folder had when it was made.
@@ -121,10 +134,10 @@ public record Backups(BackupTarget target) {
   }
 
   /// All backups, in the order in which they were made. A backup that was renamed is among them. If
-  /// the target is itself a backup, that is the only one, and its name is `.`.
+  /// the target is itself a backup, that is the only one, and its name is [#ITSELF].
   public List<Folder> list() throws IOException {
     if (isItselfABackup()) {
-      return List.of(Finished.of(".", open("").manifest(), BackupHistory.in(target, "")));
+      return List.of(Finished.of(ITSELF, open("").manifest(), Optional.empty()));
     }
     List<Folder> folders = new ArrayList<>();
     for (String name : new TreeSet<>(target.list(""))) {
@@ -186,46 +199,21 @@ public record Backups(BackupTarget target) {
     return Optional.of(folder).filter(_ -> NAME.matcher(name).matches());
   }
 
-  /// The backup to restore: the target itself if it is a backup, or else the [newest][BackupChoice]
-  /// one in it.
-  ///
-  /// @param needsAllKeys whether to skip the backups of a prefix, if there are others
-  /// @param warnings is told of each newer backup that is not finished
-  /// @throws CommandFailedException if there is none, or if the choice is not clear
-  public Backup choose(boolean needsAllKeys, Consumer<String> warnings) throws IOException {
-    if (isItselfABackup()) {
-      return open("");
-    }
-    List<Folder> folders = list();
-    Optional<Finished> newest = new BackupChoice(target, finished(folders), needsAllKeys).newest();
-    Instant order = newest.map(Finished::order).orElse(Instant.MIN);
-    for (Folder folder : folders.reversed()) {
-      if (folder instanceof Unreadable(_, var reason, _) && folder.order().isAfter(order)) {
-        String advice =
-            newest
-                .map(older -> ". The backup before it is " + target.address(older.name))
-                .orElse("");
-        throw new CommandFailedException(ExitCode.REFUSED, reason + advice + ". Nothing was done.");
-      }
-      if (folder instanceof Unfinished(var name, _) && folder.order().isAfter(order)) {
-        warnings.accept(
-            "skipping %s: it is not finished, or its %s is lost"
-                .formatted(target.address(name), Manifest.NAME));
-      }
-    }
-    return open(newest.orElseThrow(this::noBackup).name + "/");
+  /// Opens a backup of the [#list].
+  Backup open(Finished backup) throws IOException {
+    return open(backup.name.equals(ITSELF) ? "" : backup.name + "/");
   }
 
   private Backup open(String folder) throws IOException {
     return Backup.in(target, folder).orElseThrow(this::noBackup);
   }
 
-  private CommandFailedException noBackup() {
+  CommandFailedException noBackup() {
     return new CommandFailedException(
         ExitCode.USAGE, target.address("") + " holds no finished backup. Nothing was done.");
   }
 
-  private static List<Finished> finished(List<Folder> folders) {
+  static List<Finished> finished(List<Folder> folders) {
     return folders.stream().filter(Finished.class::isInstance).map(Finished.class::cast).toList();
   }
 

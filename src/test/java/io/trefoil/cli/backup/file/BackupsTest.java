@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,20 +102,29 @@ class BackupsTest {
 
     assertThrows(IOException.class, () -> save(FIRST, "", 0));
 
-    assertEquals(first, backups().choose(false, _ -> {}));
+    assertEquals(first, chosen(false));
   }
 
   @Test
-  void theNewestFinishedBackupOfTheClusterThatReplacedTheOthersIsChosen() throws Exception {
-    save(FIRST, "", 5);
+  void theNewestFinishedBackupOfAClusterIsChosenWhateverOthersHaveLeft() throws Exception {
     save(SECOND, "", 0);
     Backup newest = save(SECOND, "", 1);
     Files.delete(Path.of(save(SECOND, "", 2).address(), Manifest.NAME));
+    save(FIRST, "", 5);
+    Files.writeString(Path.of(save(STRANGER, "", 6).address(), Manifest.NAME), "{");
 
-    assertEquals(newest, backups().choose(false, _ -> {}));
+    assertEquals(newest, chosenOf(SECOND));
     assertEquals(
         newest.manifest(),
-        new Backups(new FolderTarget(Path.of(newest.address()))).choose(false, _ -> {}).manifest());
+        ForeignBackup.lastIn(new FolderTarget(Path.of(newest.address()))).manifest());
+  }
+
+  @Test
+  void aRenamedBackupIsOfTheClusterInItsManifest() throws Exception {
+    Backup own = save(FIRST, "", 0);
+    Files.move(Path.of(save(SECOND, "", 1).address()), folder.resolve(name(FIRST, 1)));
+
+    assertEquals(own, chosenOf(FIRST));
   }
 
   @ParameterizedTest
@@ -122,12 +132,12 @@ class BackupsTest {
   void aWrongClockChangesNeitherTheChoiceNorWhatIsKept(int wrong) throws Exception {
     save(FIRST, "", 0);
     Backup misdated = save(FIRST, "", wrong);
-    assertEquals(misdated, backups().choose(false, _ -> {}));
+    assertEquals(misdated, chosen(false));
 
     for (int hours = 1; hours <= 3; hours++) {
       Backup latest = save(FIRST, "", hours);
       prune(latest, new RetentionPolicy(2, 0));
-      assertEquals(latest, backups().choose(false, _ -> {}));
+      assertEquals(latest, chosen(false));
     }
 
     assertEquals(wrong > 0 ? names(FIRST, 2, 3, wrong) : names(FIRST, 2, 3), left());
@@ -162,45 +172,35 @@ class BackupsTest {
     Backup latest = save(FIRST, "", 2 - CENTURY);
     prune(latest, new RetentionPolicy(2, 0));
 
-    assertEquals(latest, backups().choose(false, _ -> {}));
+    assertEquals(latest, chosen(false));
     assertEquals(names(FIRST, 1 - CENTURY, 2 - CENTURY, CENTURY), left());
   }
 
   @Test
-  void aRehearsalDoesNotHideTheBackupsThatFollowedIt() throws Exception {
+  void aClusterThatWasRestoredFromTheLastBackupOfAnotherDoesNotHideIt() throws Exception {
     save(FIRST, "", 0);
-    Backup rehearsal = save(SECOND, "", 1);
-    Backup real = save(FIRST, "", 2);
+    Backup real = save(FIRST, "", 1);
+    Backup rehearsal = save(SECOND, "", 2, real.descentOfSuccessor());
 
     String message = refusal(true);
 
-    assertTrue(message.contains(real.address()) && message.contains(rehearsal.address()), message);
+    assertTrue(message.contains("restore " + real.address()), message);
+    assertTrue(message.contains("restore " + rehearsal.address()), message);
+    assertTrue(message.contains("restored from " + name(FIRST, 1)), message);
+    assertEquals(List.of(name(SECOND, 2), name(FIRST, 1)), rehearsal.descentOfSuccessor());
   }
 
   @Test
-  void aRehearsalDoesNotHideNewerDataAlthoughItsBackupIsTheLast() throws Exception {
-    Backup source = save(FIRST, "", 0);
-    Backup real = save(FIRST, "", 1);
-    save(SECOND, "", 2, source.descentOfSuccessor());
-    assertTrue(refusal(true).contains(real.address()));
+  void aClusterCountsAlthoughNoneOfItsBackupsCanBeTaken() throws Exception {
+    Path manifest = Path.of(save(FIRST, "orders/", 0).address(), Manifest.NAME);
+    save(SECOND, "", 1);
+    assertTrue(refusal(true).contains("cluster " + FIRST.clusterId()));
 
-    backups().delete(name(FIRST, 0));
-    assertTrue(refusal(true).contains("restored from " + name(FIRST, 0)));
-  }
+    Files.writeString(manifest, "{");
+    assertTrue(refusal(true).contains(manifest + " is not JSON"));
 
-  @Test
-  void theLastOfSeveralRecoveriesIsChosenAlthoughTheBackupsBetweenAreGone() throws Exception {
-    save(FIRST, "", 0);
-    Backup second = save(SECOND, "", 2, save(FIRST, "", 1).descentOfSuccessor());
-    List<String> descent = second.descentOfSuccessor();
-    assertEquals(List.of(name(SECOND, 2), name(FIRST, 1)), descent);
-    Backup third = save(cluster('d', SECOND.clusterId()), "", -9, descent);
-
-    for (String gone : descent) {
-      assertEquals(third, backups().choose(true, _ -> {}));
-      backups().delete(gone);
-    }
-    assertEquals(third, backups().choose(true, _ -> {}));
+    Files.delete(manifest);
+    assertTrue(refusal(true).contains(name(FIRST, 0) + ": it is not finished"));
   }
 
   @Test
@@ -209,16 +209,16 @@ class BackupsTest {
     Files.writeString(Path.of(save(FIRST, "", 1).address(), BackupHistory.NAME), "{}");
     assertTrue(refusal(false).contains(BackupHistory.NAME + " is damaged"));
 
-    assertEquals(save(FIRST, "", 2), backups().choose(false, _ -> {}));
+    assertEquals(save(FIRST, "", 2), chosen(false));
   }
 
   @Test
   void aChoiceThatIsNotClearIsLeftToTheUser() throws Exception {
     Backup full = save(FIRST, "", 0);
     Backup part = save(FIRST, "orders/", 1);
-    assertTrue(
-        refusal(false).contains(part.address() + " (cluster 'shop', 0 records under 'orders/')"));
-    assertEquals(full, backups().choose(true, _ -> {}));
+    assertTrue(refusal(false).contains("0 records under 'orders/'"));
+    assertTrue(refusal(false).contains("restore " + part.address()));
+    assertEquals(full, chosen(true));
 
     Backup foreign = save(STRANGER, "", 2);
     String message = refusal(true);
@@ -229,7 +229,7 @@ class BackupsTest {
   void anOlderBackupIsNotTakenInSilenceForADamagedOne() throws Exception {
     Files.writeString(Path.of(save(FIRST, "", 0).address(), Manifest.NAME), "{");
     Backup good = save(FIRST, "", 1);
-    assertEquals(good, backups().choose(false, _ -> {}));
+    assertEquals(good, chosen(false));
 
     Files.writeString(Path.of(save(FIRST, "", 2).address(), Manifest.NAME), "{");
     assertTrue(refusal(false).contains("The backup before it is " + good.address()));
@@ -262,9 +262,20 @@ class BackupsTest {
     return new Backups(new FolderTarget(folder));
   }
 
+  private BackupChoice choice() {
+    return new BackupChoice(new FolderTarget(folder), (address, _) -> "restore " + address);
+  }
+
+  private Backup chosen(boolean needsAllKeys) throws IOException {
+    return choice().choose(Optional.empty(), needsAllKeys, _ -> {});
+  }
+
+  private Backup chosenOf(SourceCluster cluster) throws IOException {
+    return choice().choose(Optional.of(cluster.clusterId()), false, _ -> {});
+  }
+
   private String refusal(boolean needsAllKeys) {
-    return assertThrows(CommandFailedException.class, () -> backups().choose(needsAllKeys, _ -> {}))
-        .getMessage();
+    return assertThrows(CommandFailedException.class, () -> chosen(needsAllKeys)).getMessage();
   }
 
   private Backup save(SourceCluster origin, String prefix, int hours)

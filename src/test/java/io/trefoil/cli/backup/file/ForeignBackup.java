@@ -7,11 +7,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes a backup of a cluster that does not exist. Every value is one zero byte.
 public final class ForeignBackup {
 
   private ForeignBackup() {}
+
+  /// The last backup in a target that has those of one cluster.
+  public static Backup lastIn(BackupTarget target) throws IOException {
+    return new BackupChoice(target, (address, _) -> address)
+        .choose(Optional.empty(), true, _ -> {});
+  }
 
   /// Writes a backup with one key.
   ///

@@ -81,14 +81,14 @@ class S3TargetTest {
   @Test
   void aBucketIsFollowedToItsRegion() throws Exception {
     server.moveTo("eu-north-1");
-    assertEquals(save(0), backups.choose(true, _ -> {}));
+    assertEquals(save(0), ForeignBackup.lastIn(backups.target()));
     assertEquals(Set.of("us-east-1", "eu-north-1"), server.regionsAsked());
   }
 
   @Test
   void aServerMayBeAwayForLessThanTheTimeout() throws Exception {
     server.leaveFor(8);
-    assertEquals(save(0), backups.choose(true, _ -> {}));
+    assertEquals(save(0), ForeignBackup.lastIn(backups.target()));
   }
 
   @Test
@@ -111,9 +111,10 @@ class S3TargetTest {
 
     assertEquals(List.of(name(-9), name(0)), target.list(""));
     assertInstanceOf(Backups.Unreadable.class, backups.list().getFirst());
-    assertEquals(newest, backups.choose(true, _ -> {}));
+    assertEquals(newest, ForeignBackup.lastIn(backups.target()));
     server.refuse(name(0), "InvalidObjectState");
-    var stop = assertThrows(CommandFailedException.class, () -> backups.choose(true, _ -> {}));
+    var stop =
+        assertThrows(CommandFailedException.class, () -> ForeignBackup.lastIn(backups.target()));
     assertTrue(stop.getMessage().contains("is archived"), stop::getMessage);
   }
 
@@ -122,7 +123,7 @@ class S3TargetTest {
     save(-1);
     save(0);
     server.refuse(name(-1), "AccessDenied");
-    assertFails("the credentials are wrong", () -> backups.choose(true, _ -> {}));
+    assertFails("the credentials are wrong", () -> ForeignBackup.lastIn(backups.target()));
   }
 
   @Test
