@@ -32,6 +32,10 @@ client.connection_pool.connection_class = AnyNode
 pipeline = client.pipeline(transaction=False)
 for i in range(int(size)):
     pipeline.incr(f"{prefix}{i}")
-replies = pipeline.execute(raise_on_error=False)
+try:
+    replies = pipeline.execute(raise_on_error=False)
+except redis.InvalidResponse as cut:
+    print(cut)
+    sys.exit()
 counts = collections.Counter(r if isinstance(r, int) else "error" for r in replies)
 print(" ".join(f"{reply}={count}" for reply, count in counts.items()))

@@ -10,8 +10,8 @@ import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import org.jboss.logging.Logger;
 
-/// Turns failures into error replies. Some clients repeat a command after `TRYAGAIN`, so only one
-/// that has done nothing gets it. None repeats after `UNKNOWN` or `NOTDONE`.
+/// Turns failures into error replies. A temporary failure is `NOTDONE` or `UNKNOWN`, because no
+/// library knows these codes. After Redis's `TRYAGAIN`, go-redis would repeat its whole pipeline.
 public final class ErrorReplies {
 
   private static final Logger LOG = Logger.getLogger(ErrorReplies.class);
@@ -41,21 +41,16 @@ public final class ErrorReplies {
     return switch (problem.kind()) {
       case UNAUTHENTICATED -> "NOAUTH";
       case FORBIDDEN -> "NOPERM";
-      default -> problem.kind().isTemporary() ? "TRYAGAIN" : "ERR";
+      default -> problem.kind().isTemporary() ? "NOTDONE" : "ERR";
     };
   }
 
-  /// The same error for a pipeline in which another command may write. Its code must not make the
-  /// client send all of it again. go-redis does that if the first reply is `TRYAGAIN`, and redis-py
-  /// after `NOAUTH` at any place.
-  public static Reply.Failure besideWrite(Reply.Failure error, boolean isFirst) {
-    String text = error.text();
-    if (isFirst && text.startsWith("TRYAGAIN ")) {
-      return new Reply.Failure(text.replaceFirst("TRYAGAIN", "NOTDONE"));
-    }
-    return text.startsWith("NOAUTH ")
-        ? new Reply.Failure(text.replaceFirst("NOAUTH", "NOPERM"))
-        : error;
+  /// The same failure for a command that follows a write of its pipeline. A lost token is `NOPERM`
+  /// there, because redis-py repeats the whole pipeline after `NOAUTH`.
+  public static Throwable withoutNoAuth(Throwable failure) {
+    return is(failure, ProblemKind.UNAUTHENTICATED)
+        ? new ProblemException(Problem.of(ProblemKind.FORBIDDEN, failure.getMessage()))
+        : failure;
   }
 
   /// The failure of a command whose earlier steps may have written.
@@ -70,6 +65,11 @@ public final class ErrorReplies {
   /// Whether a failure is a problem of this kind.
   public static boolean is(Throwable failure, ProblemKind kind) {
     return failure instanceof ProblemException known && known.problem().kind() == kind;
+  }
+
+  /// Whether the same command may succeed soon.
+  public static boolean isTemporary(Throwable failure) {
+    return failure instanceof ProblemException known && known.problem().kind().isTemporary();
   }
 
   /// Whether a failure says that nothing was written.

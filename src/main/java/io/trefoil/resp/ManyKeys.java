@@ -45,7 +45,7 @@ public final class ManyKeys {
   private ManyKeys(Session session, List<Bytes> words) {
     this.session = session;
     this.words = words;
-    this.writes = Program.COMMANDS.find(words.getFirst()).orElseThrow().writes();
+    this.writes = writes(words);
     this.values = new Reply[words.getFirst().is("MGET") ? words.size() - 1 : 0];
     this.versions =
         writes || session.settings().resp().keyByKeyReads() ? null : new ReadVersions(session);
@@ -55,6 +55,11 @@ public final class ManyKeys {
   /// Whether a command has several keys, and can work on one after the other.
   public static boolean accepts(List<Bytes> words) {
     return words.size() > 2 && COMMANDS.contains(words.getFirst().upper());
+  }
+
+  /// Whether such a command deletes.
+  public static boolean writes(List<Bytes> words) {
+    return Program.COMMANDS.find(words.getFirst()).orElseThrow().writes();
   }
 
   /// Runs such a command: as a transaction if it is within the limits, and otherwise in parts.

@@ -344,9 +344,7 @@ public final class Session {
   /// Sends a command to all nodes, and gives the answers of those that have a Redis port.
   public Uni<List<List<Bytes>>> broadcast(List<Bytes> words) {
     requireServing();
-    if (clock.isLate()) {
-      throw ReplyClock.LATE;
-    }
+    clock.requireTime();
     return keys()
         .broadcast(caller(), ProgramCodec.encode(words))
         .map(
@@ -368,11 +366,6 @@ public final class Session {
     keys().requireOpen(caller());
   }
 
-  /// Whether too few voters of a key seem to be alive.
-  public boolean lacksQuorum(Key key) {
-    return services.node().lacksQuorum(key);
-  }
-
   /// What the client has subscribed to.
   public Subscriptions subscriptions() {
     return subscriptions;
@@ -386,6 +379,13 @@ public final class Session {
   /// Whether the client still has a right. Unlike a command, this does not check its token again.
   public boolean may(Need need) {
     return caller != null && caller.isCurrent() && caller.may(need);
+  }
+
+  /// Ends after a time, on the connection's event loop. The current command may then take longer
+  /// than its timeout.
+  public Uni<Void> pause(Duration time) {
+    clock.allowParts();
+    return Uni.createFrom().voidItem().onItem().delayIt().onExecutor(loop).by(time);
   }
 
   /// Finds the node that clients of Sentinel should use.
@@ -403,7 +403,7 @@ public final class Session {
 
   /// Does work that is too long for an event loop; see [io.trefoil.service.Computations#run].
   public <T> Uni<T> compute(long heldBytes, Supplier<T> work) {
-    var timeout = Duration.ofMillis(clock.timeoutMillis(false));
+    var timeout = Duration.ofMillis(clock.timeoutMillis());
     return services.computations().run(client(), heldBytes, timeout, work);
   }
 
@@ -411,7 +411,6 @@ public final class Session {
   ///
   /// @throws ProblemException if there is none
   public Request request(Operation operation) {
-    long millis = clock.timeoutMillis(operation instanceof Operation.Transaction);
-    return new Request(operation, Request.Ack.QUORUM, 0, millis);
+    return new Request(operation, Request.Ack.QUORUM, 0, clock.timeoutMillis());
   }
 }

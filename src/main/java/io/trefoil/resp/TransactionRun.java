@@ -105,8 +105,7 @@ final class TransactionRun {
                 Uni.createFrom()
                     .<Reply>deferred(() -> ending.apply(answer))
                     .onFailure()
-                    .recoverWithItem(
-                        error -> ErrorReplies.besideWrite(ErrorReplies.of(error), false)))
+                    .recoverWithItem(error -> ErrorReplies.of(ErrorReplies.withoutNoAuth(error))))
         .collect()
         .asList()
         .map(Reply.Array::new);

@@ -1,6 +1,5 @@
 package io.trefoil.runtime;
 
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.runtime.report.TrafficMeter;
@@ -10,7 +9,6 @@ import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /// The latest status of a node. Written by the event loop that hosts it, read by any thread.
 @Singleton
@@ -35,7 +33,6 @@ public class NodeStatus {
   private volatile boolean bound;
   private volatile boolean survivesFailure;
   private volatile boolean isPathBlocked;
-  private volatile Predicate<Key> lacksQuorum = _ -> false;
   private volatile boolean draining;
   private volatile boolean warm = true;
   private volatile long heartbeatNanos;
@@ -213,14 +210,8 @@ public class NodeStatus {
     isPathBlocked = isBlocked;
   }
 
-  boolean lacksQuorum(Key key) {
-    return lacksQuorum.test(key);
-  }
-
-  /// Sets whether every key would keep its quorum if one more node failed, and which keys have none
-  /// now.
-  public void setQuorums(boolean allSurviveFailure, Predicate<Key> without) {
-    survivesFailure = allSurviveFailure;
-    lacksQuorum = without;
+  /// Sets whether every key would keep its quorum if one more node failed.
+  public void setSurvivesFailure(boolean allSurvive) {
+    survivesFailure = allSurvive;
   }
 }

@@ -21,6 +21,8 @@ public final class Budget {
   /// for that purpose. Each purpose leaves room for those below it. So a heavy client cannot get a
   /// light client refused, even if both have the same token.
   private enum Purpose {
+    /// Commands that are read long before their turn, and could also wait in their socket.
+    AHEAD(3, 5),
     /// Values that a batch or listing is about to read.
     RESERVED(3, 7),
     /// A request or answer that can still be refused cleanly.
@@ -107,6 +109,11 @@ public final class Budget {
   /// How much all clients may hold now. For memory, that shrinks while other uses fill the pool.
   public synchronized long capacity() {
     return allowance.used() + allowance.room();
+  }
+
+  /// Whether a client may hold more of what could also wait in its socket.
+  public synchronized boolean hasRoomAhead(String client) {
+    return new Hold(client).room(Purpose.AHEAD, false) > 0;
   }
 
   /// The part of the budget that one request or connection holds. It must be closed.

@@ -15,13 +15,13 @@ class ReplyClockTest {
     var clock = new ReplyClock(Duration.ofSeconds(2));
     long arrived = System.nanoTime();
     clock.pipelineBegins();
-    clock.turnOf(arrived, 0);
+    clock.turnOf(arrived);
     long began = clock.readNanos();
     assertTrue(began - arrived >= 0);
 
-    clock.turnOf(began + SECOND / 2, 0);
+    clock.turnOf(began + SECOND / 2);
     assertEquals(began, clock.readNanos());
-    clock.turnOf(began + 5 * SECOND, 0);
+    clock.turnOf(began + 5 * SECOND);
     assertEquals(began + 4 * SECOND, clock.readNanos());
   }
 }

@@ -1,7 +1,6 @@
 package io.trefoil.runtime;
 
 import io.smallrye.mutiny.Uni;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
@@ -70,10 +69,5 @@ public final class GatedFacade extends FakeFacade {
   @Override
   public boolean isPathBlocked() {
     return isPathBlocked;
-  }
-
-  @Override
-  public boolean lacksQuorum(Key key) {
-    return key.text().startsWith("lost");
   }
 }

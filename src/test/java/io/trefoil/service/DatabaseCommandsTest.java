@@ -129,7 +129,7 @@ class DatabaseCommandsTest {
     assertEquals(Reply.of(7), run("DBSIZE"));
 
     pagesLeft.set(1);
-    assertError("DBSIZE", "TRYAGAIN .*");
+    assertError("DBSIZE", "NOTDONE .*");
   }
 
   @Test
@@ -137,20 +137,20 @@ class DatabaseCommandsTest {
     fill(1, 5_000);
     for (String command : List.of("KEYS *", "DBSIZE", "FLUSHDB")) {
       pagesLeft.set(1);
-      assertError(command, (command.equals("FLUSHDB") ? "UNKNOWN" : "TRYAGAIN") + " .*replicas.*");
+      assertError(command, (command.equals("FLUSHDB") ? "UNKNOWN" : "NOTDONE") + " .*replicas.*");
     }
-    assertError("SCAN 0", "TRYAGAIN .*");
-    assertError("FLUSHDB", "TRYAGAIN .*");
+    assertError("SCAN 0", "NOTDONE .*");
+    assertError("FLUSHDB", "NOTDONE .*");
   }
 
   @Test
   void aFailedWriteIsUnknownOnlyIfKeysMayBeGone() {
     fill(1, 300);
     write = _ -> new Outcome.NotDone(NO_QUORUM);
-    assertError("FLUSHDB", "TRYAGAIN .*");
+    assertError("FLUSHDB", "NOTDONE .*");
     write = _ -> new Outcome.Unknown(NO_QUORUM);
     assertError("FLUSHDB", "UNKNOWN .*");
-    assertError("SCAN 0", "TRYAGAIN .*");
+    assertError("SCAN 0", "NOTDONE .*");
     write = key -> key.equals(keys.first()) ? new Outcome.NotDone(NO_QUORUM) : delete(key);
     assertError("FLUSHDB", "UNKNOWN .*");
   }

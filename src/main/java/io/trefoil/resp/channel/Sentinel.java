@@ -8,15 +8,21 @@ import io.trefoil.redis.Numbers;
 import io.trefoil.redis.program.ProgramCodec;
 import io.trefoil.runtime.NodeFacade;
 import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the node that clients of Redis Sentinel should use, which they call the master.
 ///
 /// Any node that is ready would do. But libraries reconnect whenever they are told another address,
-/// so all nodes name the same one: the one that has been ready for the longest time. Nothing but
-/// convenience depends on their agreement. Thread-safe.
+/// so all nodes name the same one: the one that has been ready for the longest time. Thread-safe.
+///
+/// When go-redis hears of another master, it closes its connections and repeats the commands that
+/// were under way. So a master that stops is still named until it has ended all its connections, or
+/// for [#handover].
 @Singleton
 public final class Sentinel {
 
@@ -25,6 +31,11 @@ public final class Sentinel {
 
   /// The broadcast with which a node asks all nodes for their state.
   public static final List<Bytes> QUESTION = List.of(Bytes.of("SENTINEL"));
+
+  /// The broadcast with which a stopping node makes the others ask at once. It is an ordinary
+  /// question, which any node can answer.
+  public static final List<Bytes> NEWS =
+      Stream.of("PUBSUB", "NUMSUB", "+switch-master").map(Bytes::of).toList();
 
   /// How often a node asks if no client waits for news. It needs the addresses in case it is cut
   /// off.
@@ -38,7 +49,14 @@ public final class Sentinel {
   /// The Redis port of a node.
   ///
   /// @param readySinceMillis by that node's wall clock
-  private record Server(Address address, long readySinceMillis) {}
+  /// @param isStopping whether it accepts no connections, and will soon be replaced
+  private record Server(Address address, long readySinceMillis, boolean isStopping) {}
+
+  private enum Phase {
+    SERVING,
+    STOPPING,
+    STOPPED
+  }
 
   private final NodeFacade node;
   private final Broker broker;
@@ -51,6 +69,9 @@ public final class Sentinel {
 
   @GuardedBy("this")
   private int seconds;
+
+  @GuardedBy("this")
+  private Phase phase = Phase.SERVING;
 
   /// The nodes that answered when this node last had a quorum, the best first.
   @GuardedBy("this")
@@ -74,25 +95,62 @@ public final class Sentinel {
     if (++seconds % IDLE_SECONDS == 0
         || master.isEmpty()
         || !broker.matching(Topic.SWITCH_MASTER).isEmpty()) {
-      // If the node does not run, there is nothing to learn.
-      node.broadcast(ProgramCodec.encode(QUESTION)).subscribe().with(this::choose, _ -> {});
+      ask();
     }
+  }
+
+  /// Asks all nodes, and chooses the master. If this node does not run, there is nothing to learn.
+  public void ask() {
+    node.broadcast(ProgramCodec.encode(QUESTION)).subscribe().with(this::choose, _ -> {});
+  }
+
+  /// How long a master that stops is still named. By then go-redis has all its replies, and other
+  /// libraries leave a busy connection alone.
+  ///
+  /// @param timeout `trefoil.resp.timeout`
+  public static Duration handover(Duration timeout) {
+    return timeout.multipliedBy(5).dividedBy(4);
+  }
+
+  /// This node accepts no more connections.
+  public synchronized void stopping() {
+    phase = Phase.STOPPING;
+  }
+
+  /// From now on another node is named.
+  public synchronized void stopped() {
+    phase = Phase.STOPPED;
+    node.broadcast(ProgramCodec.encode(NEWS)).subscribe().with(_ -> {}, _ -> {});
+  }
+
+  /// Whether the master that was chosen last accepts no connections.
+  public synchronized boolean isMasterStopping() {
+    return !known.isEmpty() && known.getFirst().isStopping;
   }
 
   @GuardedBy("this")
   private void updateReadiness() {
-    readySinceMillis =
-        node.readiness().ready()
-            ? Math.min(readySinceMillis, System.currentTimeMillis())
-            : node.readiness().canServe() ? NOT_READY_YET : NOT_READY;
+    if (phase == Phase.STOPPED || !node.readiness().canServe()) {
+      readySinceMillis = NOT_READY;
+    } else if (node.readiness().ready()) {
+      readySinceMillis = Math.min(readySinceMillis, System.currentTimeMillis());
+    } else {
+      readySinceMillis = NOT_READY_YET;
+    }
   }
 
-  /// This node's answer to [#QUESTION].
+  /// This node's answer to [#QUESTION]. It has a fourth word while the node is stopping.
   public synchronized List<Bytes> answer() {
     updateReadiness();
-    return own.map(
-            at -> List.of(Bytes.of(at.host()), Bytes.of(at.port()), Bytes.of(readySinceMillis)))
-        .orElse(List.of());
+    List<Bytes> words = new ArrayList<>();
+    own.ifPresent(
+        at ->
+            words.addAll(
+                List.of(Bytes.of(at.host()), Bytes.of(at.port()), Bytes.of(readySinceMillis))));
+    if (own.isPresent() && phase == Phase.STOPPING) {
+      words.add(Bytes.of("stopping"));
+    }
+    return words;
   }
 
   /// Chooses the master by the answers to [#QUESTION], and tells subscribers if it has changed.
@@ -144,6 +202,7 @@ public final class Sentinel {
   private static Server server(List<Bytes> words) {
     return new Server(
         new Address(words.get(0).text(), (int) Numbers.toLong(words.get(1))),
-        Numbers.toLong(words.get(2)));
+        Numbers.toLong(words.get(2)),
+        words.size() > 3);
   }
 }

@@ -161,7 +161,7 @@ final class DatabaseListing {
   }
 
   private static Uni<KeyCount> count(Session session, KeyRange range) {
-    long millis = session.clock().timeoutMillis(false);
+    long millis = session.clock().timeoutMillis();
     var query =
         new KeyCursor.Query(
             new Level("", "", range), Optional.empty(), Integer.MAX_VALUE, false, millis, false);

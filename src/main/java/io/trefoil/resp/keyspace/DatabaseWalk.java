@@ -88,7 +88,7 @@ final class DatabaseWalk {
       return Uni.createFrom().voidItem();
     }
     var level = new Level(prefixes.element(), "");
-    long millis = session.clock().timeoutMillis(false);
+    long millis = session.clock().timeoutMillis();
     var query = new KeyCursor.Query(level, after, size - page.size(), false, millis, false);
     KeyCursor keys = session.keys().list(session.caller(), query);
     return Uni.createFrom()

@@ -12,13 +12,17 @@ import io.trefoil.resp.Session;
 import io.trefoil.resp.channel.Sentinel;
 import io.trefoil.resp.connection.NotOffered;
 import io.vertx.core.eventbus.ReplyException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// What libraries ask a Redis Sentinel. To them, each node is a sentinel, and there is one master
 /// without replicas.
 public final class SentinelCommands {
+
+  private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
   private SentinelCommands() {}
 
@@ -45,12 +49,25 @@ public final class SentinelCommands {
     }
     // Libraries try the next sentinel after an empty reply, but not all do after an error.
     Reply none = words.get(1).is("GET-MASTER-ADDR-BY-NAME") ? Reply.NULL_ARRAY : Reply.array();
+    return master(session, System.nanoTime())
+        .map(master -> master.map(reply).orElse(none))
+        .onFailure(ReplyException.class)
+        .recoverWithItem(none);
+  }
+
+  /// A master that stops would refuse the client's connection, so the reply waits for the next one.
+  private static Uni<Optional<Address>> master(Session session, long sinceNanos) {
+    Duration patience = Sentinel.handover(session.settings().resp().timeout());
     return session
         .keys()
         .broadcast(session.caller(), ProgramCodec.encode(Sentinel.QUESTION))
-        .map(result -> sentinel.choose(result).map(reply).orElse(none))
-        .onFailure(ReplyException.class)
-        .recoverWithItem(none);
+        .map(session.sentinel()::choose)
+        .chain(
+            master ->
+                session.sentinel().isMasterStopping()
+                        && System.nanoTime() - sinceNanos < patience.toNanos()
+                    ? session.pause(ASK_AGAIN).chain(() -> master(session, sinceNanos))
+                    : Uni.createFrom().item(master));
   }
 
   private static Function<Address, Reply> replyOf(List<Bytes> words, Sentinel sentinel) {

@@ -145,7 +145,7 @@ final class ScriptStore {
   }
 
   /// Executes an operation on a hidden key. Repeating any of these operations is harmless, so an
-  /// unknown outcome is reported as `TRYAGAIN` instead of `UNKNOWN`.
+  /// unknown outcome is reported as `NOTDONE` instead of `UNKNOWN`.
   private static Uni<Outcome> execute(Session session, Operation operation) {
     return Uni.createFrom()
         .deferred(() -> session.keys().executeHidden(session.caller(), session.request(operation)))

@@ -31,6 +31,11 @@ final class CommandInbox {
   private long bytes;
   private long arrivedNanos;
 
+  /// When the last piece reached this machine, by `System.nanoTime`.
+  private long readNanos = System.nanoTime();
+
+  private boolean hasPaused;
+
   /// Null between commands.
   private CommandDecoder decoder;
 
@@ -38,12 +43,19 @@ final class CommandInbox {
     this.session = session;
   }
 
-  /// @param nanos when the piece reached this machine, by `System.nanoTime`
-  void add(byte[] piece, long nanos) {
+  void add(byte[] piece) {
+    hasPaused &= !isEmpty();
+    readNanos = hasPaused ? readNanos : System.nanoTime();
     if (piece.length > 0) {
-      pieces.add(new Piece(ByteBuffer.wrap(piece), nanos));
+      pieces.add(new Piece(ByteBuffer.wrap(piece), readNanos));
       bytes += piece.length + PIECE_BYTES;
     }
+  }
+
+  /// Notes that the connection stops reading. When later bytes have reached this machine is unknown
+  /// then, so they get the time of the last ones, until the inbox is empty.
+  void pause() {
+    hasPaused = true;
   }
 
   /// The memory of what is not decoded yet.

@@ -8,7 +8,6 @@ import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
 import io.trefoil.redis.ReplyEncoder;
 import io.trefoil.resp.AllowedCommand;
-import io.trefoil.resp.CommandEffect;
 import io.trefoil.resp.ErrorReplies;
 import io.trefoil.resp.ProgramCall;
 import io.trefoil.resp.ReplyClock;
@@ -16,11 +15,9 @@ import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.codec.ReceivedCommand;
+import io.trefoil.resp.server.OpenCommand.State;
 import io.trefoil.runtime.settings.RespSettings;
 import io.trefoil.service.problem.OutcomeProblems;
-import io.trefoil.service.problem.Problem;
-import io.trefoil.service.problem.ProblemException;
-import io.trefoil.service.problem.ProblemKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,74 +47,38 @@ final class CommandPipeline {
   /// fail too.
   private static final long GROUP_PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
-  /// A pipeline of so many bytes may have been cut into packets, so more of it may still come.
-  static final int PACKET_BYTES = 1 << 10;
+  /// It is the same in both versions of RESP.
+  private static final byte[] BEHIND_FAILURE =
+      ReplyEncoder.encode(ErrorReplies.of(ReplyClock.BEHIND_FAILURE), 2);
 
-  private static final Reply LATE = ErrorReplies.of(ReplyClock.LATE);
-
-  private static final class Entry {
-    private final ReceivedCommand received;
-    private final CommandEffect effect;
-    private final long arrivedNanos;
-
-    /// Whether its client had all earlier replies when it sent this command.
-    private boolean isFirst;
-
-    /// Ends the work that is under way for it with a timeout; null if there is none.
-    private Runnable giveUp;
-
-    /// Null until it is prepared.
-    private CommandWork work;
-
-    /// Null until it has ended.
-    private byte[] reply;
-
-    private boolean isShared;
-
-    Entry(ReceivedCommand received, long arrivedNanos) {
-      this.received = received;
-      this.effect = CommandEffect.of(received.words());
-      this.arrivedNanos = arrivedNanos;
-    }
-
-    boolean writes() {
-      return effect != CommandEffect.NONE;
-    }
-
-    AllowedCommand command() {
-      return ((CommandWork.OnKey) work).command();
-    }
+  /// How far the commands have come that the client has sent since it last had all its replies.
+  private enum Phase {
+    /// None has written.
+    READING,
+    /// One has written, so the client must get no cause to repeat them.
+    WRITING,
+    /// One has [failed][State#FAILED]. The others that need the cluster get `NOTDONE` at once. So
+    /// none overtakes a failed write, and an outage costs them one timeout together.
+    REFUSING,
+    /// The connection has ended. Its memory is given back as soon as nothing is under way.
+    CLOSED
   }
 
   private final Session session;
   private final PortCommands table;
   private final Grouping grouping;
-  private final CommandInbox inbox;
   private final ReplyClock clock;
   private final Executor loop;
   private final boolean isPerKey;
-  private final Deque<Entry> open = new ArrayDeque<>(2);
+  private final Deque<OpenCommand> open = new ArrayDeque<>(2);
   private final List<Key> running = new ArrayList<>();
 
-  /// Null while commands are run.
-  private ProblemException refusal;
-
-  /// The key of a command that has failed for lack of a quorum; null once it has one again. Until
-  /// then membership has proved right, so further keys that seem to have none fail at once. Each
-  /// would otherwise hold up all callers of a shared connection for its whole timeout.
-  private Key lost;
+  private Phase phase = Phase.READING;
 
   /// The command whose time the clock shows.
-  private Entry timed;
+  private OpenCommand timed;
 
-  // Of all that the client has sent since it last had all its replies.
-  private long sentBytes;
-  private boolean isBeginning;
-  private boolean hasWritten;
-
-  private boolean isAloneRunning;
   private boolean wasReplyLarge;
-  private boolean isClosed;
   private int underWay;
   private int bytes;
   private int uncountedBytes;
@@ -125,9 +86,7 @@ final class CommandPipeline {
   private long groupsFromNanos = System.nanoTime();
 
   /// @param loop runs a step on the connection's thread, and then lets the connection go on
-  CommandPipeline(
-      Session session, PortCommands table, Grouping grouping, CommandInbox inbox, Executor loop) {
-    this.inbox = inbox;
+  CommandPipeline(Session session, PortCommands table, Grouping grouping, Executor loop) {
     this.clock = session.clock();
     this.grouping = grouping;
     this.session = session;
@@ -142,9 +101,24 @@ final class CommandPipeline {
 
   /// Whether it takes another command now.
   boolean hasRoom() {
-    Entry last = open.peekLast();
+    OpenCommand last = open.peekLast();
     return last == null
-        || bytes < WINDOW_BYTES && (last.reply != null || last.work instanceof CommandWork.OnKey);
+        || bytes < WINDOW_BYTES
+            && switch (last.state) {
+              case PREPARING, FAILED -> false;
+              case WAITING, RUNNING -> last.work instanceof CommandWork.OnKey;
+              case ANSWERED -> true;
+            };
+  }
+
+  /// Whether it is too late even to refuse commands that arrived at this time.
+  boolean isTooLate(long arrivedNanos) {
+    return phase == Phase.REFUSING && clock.isAboutToRepeat(arrivedNanos);
+  }
+
+  /// Whether the memory of a command counts as an upload.
+  boolean hasLargeCommand() {
+    return bytes > uncountedBytes;
   }
 
   /// The memory of its commands that are too small to count as uploads.
@@ -157,33 +131,31 @@ final class CommandPipeline {
     return replyBytes;
   }
 
-  /// Notes bytes that are about to enter the inbox.
-  void arrived(int count) {
-    if (open.isEmpty() && inbox.isEmpty()) {
-      sentBytes = 0;
-      isBeginning = true;
-      hasWritten = false;
-      clock.pipelineBegins();
-    }
-    sentBytes += count;
+  /// The client has got all its replies, and sends again.
+  void begin() {
+    phase = Phase.READING;
+    clock.pipelineBegins();
   }
 
   void add(ReceivedCommand received, long arrivedNanos) {
-    var entry = new Entry(received, arrivedNanos);
-    entry.isFirst = isBeginning;
-    isBeginning = false;
+    var entry = new OpenCommand(received, arrivedNanos);
     open.add(entry);
-    clock.received(entry.effect);
+    bytes += received.bytes();
+    uncountedBytes += received.uncountedBytes();
+    if (phase == Phase.REFUSING && table.isOfProgram(session, received)) {
+      // The clock would refuse it too, but too slowly for a hundred thousand commands.
+      loop.execute(() -> end(entry, State.ANSWERED, BEHIND_FAILURE));
+      return;
+    }
     if (timed == null) {
       time(entry);
     }
-    bytes += received.bytes();
-    uncountedBytes += received.uncountedBytes();
     await(
         entry,
         false,
         () -> table.prepare(session, received),
         work -> {
+          entry.state = State.WAITING;
           entry.work = work;
           entry.isShared =
               work instanceof CommandWork.OnKey(var command)
@@ -199,21 +171,32 @@ final class CommandPipeline {
 
   /// Hands over the replies that are next in order.
   void drain(ReplyOutbox outbox) {
-    while (!open.isEmpty() && open.getFirst().reply != null) {
-      Entry done = open.remove();
-      bytes -= done.received.bytes();
-      uncountedBytes -= done.received.uncountedBytes();
+    while (!open.isEmpty() && open.getFirst().hasEnded()) {
+      OpenCommand done = open.remove();
+      forget(done);
       replyBytes -= done.reply.length;
       outbox.add(done.reply);
+      if (done.state == State.FAILED) {
+        phase = Phase.REFUSING;
+        clock.pipelineFailed();
+      }
     }
   }
 
-  /// From now on, commands that have not begun fail at once. Hundreds may wait, and each could
-  /// otherwise take its whole timeout.
-  ///
-  /// @param why a temporary problem
-  void refuseWaiting(ProblemException why) {
-    refusal = why;
+  /// Drops the last commands, as far as they have not begun. Returns whether there were any.
+  boolean dropWaiting() {
+    int count = open.size();
+    while (!open.isEmpty() && open.getLast().state == State.WAITING) {
+      OpenCommand last = open.removeLast();
+      last.received.release();
+      forget(last);
+    }
+    return open.size() < count;
+  }
+
+  private void forget(OpenCommand entry) {
+    bytes -= entry.received.bytes();
+    uncountedBytes -= entry.received.uncountedBytes();
   }
 
   /// How long the next reply may still take; [Long#MAX_VALUE] if no work is under way for it.
@@ -227,56 +210,37 @@ final class CommandPipeline {
     }
   }
 
-  private void time(Entry oldest) {
+  private void time(OpenCommand oldest) {
     timed = oldest;
-    long size = 1;
-    for (Bytes word : oldest.received.words()) {
-      size += word.length() + "$1\r\n\r\n".length();
-    }
-    clock.turnOf(oldest.arrivedNanos, inbox.bytes() / size);
-  }
-
-  /// Sets the clock to the oldest unanswered command. Those that are late are refused here in one
-  /// go, because a hundred thousand may wait, and their replies are due soon.
-  private void timeOldest() {
-    boolean isReported = false;
-    for (Entry entry : open) {
-      if (entry.reply == null) {
-        if (entry != timed) {
-          time(entry);
-        }
-        if (!running.isEmpty() || !(entry.work instanceof CommandWork.OnKey) || !clock.isLate()) {
-          return;
-        }
-        loop.execute(isReported ? () -> end(entry, LATE) : () -> fail(entry, ReplyClock.LATE));
-        isReported = true;
-      }
-    }
+    clock.turnOf(oldest.arrivedNanos);
   }
 
   /// Begins what may run now.
   void start() {
-    timeOldest();
-    Entry first = open.peekFirst();
-    if (first != null
-        && first.reply == null
-        && first.work instanceof CommandWork.Alone(var run)
-        && !isAloneRunning) {
-      isAloneRunning = true;
+    OpenCommand first = open.peekFirst();
+    if (first == null || first.hasEnded()) {
+      return; // Its reply is handed over first, because that may change the phase.
+    }
+    if (first != timed) {
+      time(first);
+    }
+    if (first.state == State.WAITING && first.work instanceof CommandWork.Alone alone) {
+      first.state = State.RUNNING;
       await(
           first,
-          first.writes(),
-          refusal == null ? run : () -> Uni.createFrom().failure(refusal),
-          reply -> end(first, reply),
-          failure -> fail(first, failure));
+          alone.writes(),
+          alone.run(),
+          reply -> answer(first, reply),
+          why -> fail(first, why));
       return;
     }
-    for (Entry entry : open) {
+    for (OpenCommand entry : open) {
       if (running.size() >= (isPerKey && !wasReplyLarge ? Session.KEYS_AT_ONCE : 1)
-          || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES)) {
+          || entry.state == State.FAILED
+          || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES || clock.isLate())) {
         return;
       }
-      if (entry.reply == null
+      if (entry.state == State.WAITING
           && entry.work instanceof CommandWork.OnKey(var command)
           && !running.contains(command.key())) {
         run(command.key(), group().orElseGet(() -> sharing(command.key())));
@@ -285,37 +249,35 @@ final class CommandPipeline {
   }
 
   /// The next commands, if they should run as one transaction.
-  private Optional<List<Entry>> group() {
+  private Optional<List<OpenCommand>> group() {
     if (isPerKey
         || open.size() == 1
         || !grouping.isAllowed()
         || System.nanoTime() - groupsFromNanos < 0) {
       return Optional.empty();
     }
-    List<Entry> waiting =
+    List<OpenCommand> waiting =
         open.stream()
-            .filter(entry -> entry.reply == null)
+            .filter(entry -> !entry.hasEnded())
             .takeWhile(entry -> entry.isShared)
             .limit(mostCommands())
             .toList();
-    int size = Grouping.sizeOf(waiting.stream().map(Entry::command).toList());
+    int size = Grouping.sizeOf(waiting.stream().map(OpenCommand::command).toList());
     return size == 0 ? Optional.empty() : Optional.of(waiting.subList(0, size));
   }
 
   /// The commands for the next operation on a key: either reads or writes. A write stores its
   /// replies with the value, so those of reads could make it too large for a network that blocks
   /// TCP.
-  private List<Entry> sharing(Key key) {
-    List<Entry> group = new ArrayList<>(1);
-    for (Entry entry : open) {
-      if (entry.reply != null) {
+  private List<OpenCommand> sharing(Key key) {
+    List<OpenCommand> group = new ArrayList<>(1);
+    for (OpenCommand entry : open) {
+      if (entry.hasEnded()) {
         continue;
       }
       if (entry.work instanceof CommandWork.OnKey(var command) && command.key().equals(key)) {
         boolean fits =
-            group.isEmpty()
-                || entry.isShared
-                    && command.spec().writes() == group.getFirst().command().spec().writes();
+            group.isEmpty() || entry.isShared && entry.writes() == group.getFirst().writes();
         if (fits) {
           group.add(entry);
         }
@@ -333,30 +295,26 @@ final class CommandPipeline {
     return Math.min(grouping.mostCommands(), session.keys().burst());
   }
 
-  private void run(Key key, List<Entry> group) {
+  private void run(Key key, List<OpenCommand> group) {
     List<AllowedCommand> commands = new ArrayList<>(group.size());
-    group.forEach(entry -> commands.add(entry.command()));
+    for (OpenCommand entry : group) {
+      commands.add(entry.command());
+      entry.state = State.RUNNING;
+    }
     running.add(key);
     grouping.count(1);
-    lost = lost != null && session.lacksQuorum(lost) ? lost : null;
-    ProblemException known = lost != null && session.lacksQuorum(key) ? noQuorum() : refusal;
     await(
         group.getFirst(),
-        group.stream().anyMatch(Entry::writes),
-        () ->
-            known != null
-                ? Uni.createFrom().<List<Reply.Encoded>>failure(known)
-                : session.authenticated(() -> ProgramCall.neighbours(session, commands)),
+        group.stream().anyMatch(OpenCommand::writes),
+        () -> session.authenticated(() -> ProgramCall.neighbours(session, commands)),
         replies -> {
-          running.remove(key);
-          grouping.count(-1);
+          stopped(key, group);
           for (int i = 0; i < replies.size(); i++) {
-            end(group.get(i), replies.get(i));
+            answer(group.get(i), replies.get(i));
           }
         },
         failure -> {
-          running.remove(key);
-          grouping.count(-1);
+          stopped(key, group);
           if (commands.stream().allMatch(each -> each.key().equals(key))) {
             failed(group, failure);
           } else {
@@ -365,85 +323,69 @@ final class CommandPipeline {
         });
   }
 
-  private static ProblemException noQuorum() {
-    return new ProblemException(
-        Problem.of(
-            ProblemKind.QUORUM_UNAVAILABLE,
-            "Too few replicas of the key are left. Nothing was done."));
+  /// Commands that get no reply from this operation wait for another.
+  private void stopped(Key key, List<OpenCommand> group) {
+    running.remove(key);
+    grouping.count(-1);
+    group.forEach(entry -> entry.state = State.WAITING);
   }
 
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.
-  private void failed(List<Entry> group, Throwable failure) {
-    if (ErrorReplies.is(failure, ProblemKind.QUORUM_UNAVAILABLE)) {
-      lost = group.getFirst().command().key();
-    }
-    boolean isTemporary =
-        failure instanceof ProblemException known && known.problem().kind().isTemporary();
-    if (group.size() > 1 && ErrorReplies.didNothing(failure) && !isTemporary) {
+  private void failed(List<OpenCommand> group, Throwable failure) {
+    if (group.size() > 1 && !isPassing(failure)) {
       group.forEach(entry -> entry.isShared = false);
-    } else if (group.size() == 1) {
-      fail(group.getFirst(), failure);
     } else {
       SizeReports.failed(session, group.getFirst().received.words(), failure);
-      Reply error = ErrorReplies.of(failure);
-      group.forEach(entry -> end(entry, error));
+      fail(group, failure);
     }
   }
 
   /// Any of the keys may be the cause, so each command runs by itself. If the outcome is unknown,
-  /// only the reads behind the last write do. An earlier read could see a later write of the group,
-  /// or on another key what some client has done because of that write.
-  private void groupFailed(List<Entry> group, Throwable failure) {
+  /// that is the reply up to the last write.
+  private void groupFailed(List<OpenCommand> group, Throwable failure) {
     groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
     if (ErrorReplies.didNothing(failure)) {
       group.forEach(entry -> entry.isShared = false);
-      return;
+    } else {
+      fail(group.reversed().stream().dropWhile(entry -> !entry.writes()).toList(), failure);
     }
-    Reply error = ErrorReplies.of(failure);
-    group.reversed().stream()
-        .dropWhile(entry -> !entry.command().spec().writes())
-        .forEach(entry -> end(entry, error));
   }
 
-  private void fail(Entry entry, Throwable failure) {
+  /// Whether the reply is `NOTDONE` or `UNKNOWN`.
+  private static boolean isPassing(Throwable failure) {
+    return ErrorReplies.isTemporary(failure) || !ErrorReplies.didNothing(failure);
+  }
+
+  private void fail(OpenCommand entry, Throwable failure) {
     SizeReports.failed(session, entry.received.words(), failure);
-    end(entry, ErrorReplies.of(failure));
+    fail(List.of(entry), failure);
   }
 
-  private void end(Entry entry, Reply reply) {
-    Reply safe = reply instanceof Reply.Failure error ? failure(entry, error) : reply;
-    hasWritten |= entry.writes() && !(reply instanceof Reply.Failure);
+  private void fail(List<OpenCommand> entries, Throwable failure) {
+    Reply error =
+        ErrorReplies.of(phase == Phase.READING ? failure : ErrorReplies.withoutNoAuth(failure));
+    byte[] reply = ReplyEncoder.encode(error, session.protocol());
+    entries.forEach(entry -> end(entry, isPassing(failure) ? State.FAILED : State.ANSWERED, reply));
+  }
+
+  private void answer(OpenCommand entry, Reply reply) {
+    end(entry, State.ANSWERED, ReplyEncoder.encode(reply, session.protocol()));
+  }
+
+  private void end(OpenCommand entry, State state, byte[] reply) {
     timed = timed == entry ? null : timed;
-    entry.reply = ReplyEncoder.encode(safe, session.protocol());
+    entry.state = state;
+    entry.reply = reply;
     entry.received.release();
-    replyBytes += entry.reply.length;
-    wasReplyLarge = entry.reply.length > 4 * WINDOW_BYTES;
-    isAloneRunning = false;
-  }
-
-  /// The error, with a code that does not make the client repeat other writes of its pipeline.
-  private Reply failure(Entry entry, Reply.Failure error) {
-    boolean isUnknown = error.text().startsWith("UNKNOWN ");
-    if (isUnknown || error.text().startsWith("TRYAGAIN ")) {
-      clock.failed();
-    }
-    hasWritten |= isUnknown;
-    return hasWritten || !session.isUnauthenticated() && mayWriteBeside(entry)
-        ? ErrorReplies.besideWrite(error, entry.isFirst)
-        : error;
-  }
-
-  private boolean mayWriteBeside(Entry entry) {
-    return !inbox.isEmpty()
-        || sentBytes >= PACKET_BYTES && (open.size() > 1 || !entry.isFirst)
-        || open.stream().anyMatch(other -> other != entry && other.reply == null && other.writes());
+    replyBytes += reply.length;
+    wasReplyLarge = reply.length > 4 * WINDOW_BYTES;
   }
 
   /// Work is cancelled only when its reply is due. It goes on if its client has left.
   ///
   /// @param writes whether it may change something
   private <T> void await(
-      Entry entry,
+      OpenCommand entry,
       boolean writes,
       Supplier<Uni<T>> work,
       Consumer<T> then,
@@ -471,16 +413,23 @@ final class CommandPipeline {
             (item, failure) ->
                 resume(
                     entry,
-                    failure == null ? () -> then.accept(item) : () -> otherwise.accept(failure)));
+                    () -> {
+                      if (failure != null) {
+                        otherwise.accept(failure);
+                        return;
+                      }
+                      phase = writes && phase == Phase.READING ? Phase.WRITING : phase;
+                      then.accept(item);
+                    }));
   }
 
-  private void resume(Entry entry, Runnable step) {
+  private void resume(OpenCommand entry, Runnable step) {
     loop.execute(
         () -> {
           underWay--;
           entry.giveUp = null;
           step.run();
-          if (isClosed) {
+          if (phase == Phase.CLOSED) {
             close();
           }
         });
@@ -488,7 +437,7 @@ final class CommandPipeline {
 
   /// Gives back all memory, as soon as nothing is under way.
   void close() {
-    isClosed = true;
+    phase = Phase.CLOSED;
     if (underWay == 0) {
       open.forEach(entry -> entry.received.release());
       open.clear();

@@ -17,18 +17,26 @@ sealed interface CommandWork {
   record OnKey(AllowedCommand command) implements CommandWork {}
 
   /// It runs when all earlier commands have ended, and later ones wait for it.
-  record Alone(Supplier<Uni<Reply>> run) implements CommandWork {}
+  ///
+  /// @param writes whether it may change something, so that its outcome can be unknown
+  record Alone(boolean writes, Supplier<Uni<Reply>> run) implements CommandWork {}
+
+  /// The work of a command that has its reply already.
+  static CommandWork answered(Reply reply) {
+    return new Alone(false, () -> Uni.createFrom().item(reply));
+  }
 
   static CommandWork of(Session session, CommandPlan plan) {
     return switch (plan) {
-      case CommandPlan.Answered(Reply reply) -> new Alone(() -> Uni.createFrom().item(reply));
+      case CommandPlan.Answered(Reply reply) -> answered(reply);
       case CommandPlan.Run(var words) when ManyKeys.accepts(words) ->
-          new Alone(() -> ManyKeys.run(session, words));
+          new Alone(ManyKeys.writes(words), () -> ManyKeys.run(session, words));
       case CommandPlan.Run(var words) -> {
         AllowedCommand command = session.allow(words);
         yield command.keys().size() == 1
             ? new OnKey(command)
             : new Alone(
+                command.spec().writes(),
                 () -> ProgramCall.neighbours(session, List.of(command)).map(List::getFirst));
       }
     };

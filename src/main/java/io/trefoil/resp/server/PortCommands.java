@@ -22,10 +22,15 @@ import jakarta.inject.Singleton;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The table of all commands of the port.
 @Singleton
 public final class PortCommands {
+
+  /// The commands that change something without being part of a program.
+  private static final Set<String> WRITING =
+      Set.of("EXEC", "FLUSHALL", "FLUSHDB", "PUBLISH", "SPUBLISH");
 
   private final Map<String, PortCommand> byName = new LinkedHashMap<>();
 
@@ -58,6 +63,14 @@ public final class PortCommands {
     return List.copyOf(byName.values());
   }
 
+  /// Whether a command would now run as part of a program.
+  boolean isOfProgram(Session session, ReceivedCommand received) {
+    return !session.isInMulti()
+        && received.refusal().isEmpty()
+        && byName.get(received.words().getFirst().upper()) instanceof PortCommand command
+        && command.body() instanceof PortCommand.Planned;
+  }
+
   /// Finds out what a command needs, or queues it in a transaction. Throws or fails if it is
   /// refused.
   Uni<CommandWork> prepare(Session session, ReceivedCommand received) {
@@ -84,13 +97,14 @@ public final class PortCommands {
     PubSubCommands.check(session, command, words);
     if (session.isInMulti() && !command.is(PortCommand.InMulti.NOT_QUEUED)) {
       Reply queued = session.transaction().queue(command, words, received.bytes());
-      return Uni.createFrom().item(new CommandWork.Alone(() -> Uni.createFrom().item(queued)));
+      return Uni.createFrom().item(CommandWork.answered(queued));
     }
     return switch (command.body()) {
       case PortCommand.Alone(var function, _) ->
           Uni.createFrom()
               .item(
                   new CommandWork.Alone(
+                      WRITING.contains(command.name()),
                       () -> session.counted(command, () -> function.apply(session, words))));
       case PortCommand.Planned(var function) ->
           function.apply(session, words).map(plan -> CommandWork.of(session, plan));

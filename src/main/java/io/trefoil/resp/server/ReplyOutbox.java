@@ -27,6 +27,7 @@ final class ReplyOutbox {
 
   private long bytes;
   private long messageBytes;
+  private long sentNanos = System.nanoTime();
 
   ReplyOutbox(Channel channel) {
     this.channel = channel;
@@ -56,6 +57,11 @@ final class ReplyOutbox {
     return bytes - messageBytes;
   }
 
+  /// How long ago it has last sent something.
+  long quietMillis() {
+    return (System.nanoTime() - sentNanos) / 1_000_000;
+  }
+
   /// Sends as much as the connection takes.
   void flush() {
     while (bytes > 0 && channel.isWritable()) {
@@ -69,6 +75,7 @@ final class ReplyOutbox {
           removeFirst();
         }
       }
+      sentNanos = System.nanoTime();
       channel.writeAndFlush(part, channel.voidPromise());
     }
   }

@@ -1,5 +1,7 @@
 package io.trefoil.resp.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -19,9 +21,6 @@ import io.trefoil.resp.codec.ReceivedCommand;
 import io.trefoil.runtime.observe.LogLimit;
 import io.trefoil.service.Budget;
 import io.trefoil.service.ClientMemory;
-import io.trefoil.service.problem.Problem;
-import io.trefoil.service.problem.ProblemException;
-import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.impl.ContextInternal;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,105 +32,90 @@ import org.jboss.logging.Logger;
 
 /// Moves the commands of one connection from its inbox through its pipeline to its outbox.
 ///
-/// While the node is behind, it reads only a little ahead. While the client is behind with its
-/// replies, nothing more is begun, but reading goes on within a budget: many clients write a whole
-/// pipeline before they read.
+/// It reads ahead within its client's budget, because many clients write a whole pipeline before
+/// they read, and repeat it if the writing stalls. While the client is behind with its replies,
+/// nothing more is begun.
 ///
-/// Clients repeat a whole pipeline if the connection closes before its last reply. So the node
-/// leaves a client only when it has answered all that has arrived. Only one that does not read is
-/// dropped.
-///
-/// A Redis client looks for another node only when its connection closes. So the connection ends
-/// when the node has been unable to serve for a while. No error announces that: a client would take
-/// it for the reply to its next command, or for a protocol error.
-final class RespConnection extends ChannelInboundHandlerAdapter implements Subscriber {
+/// Clients also repeat a whole pipeline if the connection closes before its last reply, and some
+/// reconnect without their WATCH. So a node that stops or cannot serve closes the connection when
+/// all is answered and no transaction is open. If that takes too long, it [cuts][#cutOff] the
+/// pipeline off. Only a client that does not read is dropped.
+final class RespConnection extends ChannelInboundHandlerAdapter
+    implements Subscriber, Steps.Machine {
 
   private static final Logger LOG = Logger.getLogger(RespConnection.class);
   private static final LogLimit ABANDONED = new LogLimit(Duration.ofMinutes(1));
+  private static final LogLimit CUT_OFF = new LogLimit(Duration.ofMinutes(1));
 
-  /// After so many rounds, other connections of the event loop get to run.
   private static final int MAX_ROUNDS = 16;
-
   private static final int MAX_UNAUTHENTICATED_ROUNDS = 2;
 
   /// How long a reply waits for later ones, to be sent with them.
   private static final long FLUSH_MILLIS = 1;
 
+  /// The same while the connection waits to be idle. Callers that share it send their next command
+  /// when they have a reply, so it would never be idle if they got their replies one by one.
+  private static final long LEAVING_FLUSH_MILLIS = 250;
+
   /// After so many seconds of an outage, the connection ends as soon as its client waits for
   /// nothing. A shorter outage, and the first seconds of a new connection, only bring errors.
   static final int LEAVE_SECONDS = 10;
 
-  /// After so many seconds, it also ends in a transaction or a pipeline, between two commands.
+  /// After so many seconds, it is cut off.
   static final int FORCED_LEAVE_SECONDS = 20;
 
   /// A subscriber that has left so many bytes unread is disconnected at its next message.
   private static final int MAX_UNREAD_BYTES = 4 << 20;
 
-  /// So much is read ahead, to know when commands have arrived and where their pipeline ends.
-  private static final int READ_AHEAD_BYTES = 1 << 20;
+  /// The most that is read ahead of a large command. Such commands take their bytes quickly, and
+  /// need the budget themselves.
+  private static final int AHEAD_OF_LARGE_BYTES = 1 << 20;
 
-  /// How long a stopping node keeps the socket of a client that may still be sending. Bytes that
-  /// arrive at a closed socket reset the connection, which destroys the replies on their way.
-  private static final long LINGER_MILLIS = 1_000;
+  /// How long a client that keeps its socket open gets to read its last reply.
+  private static final long LAST_READ_MILLIS = 250;
+
+  private enum Phase {
+    SERVING,
+    /// The node stops, so the connection ends as soon as it is idle.
+    STOPPING,
+    /// No more commands are taken, and what still arrives is discarded.
+    ENDING,
+    /// All is answered, and the last replies are on their way into the socket.
+    FLUSHING,
+    /// The output is shut. Closing the socket before the client does could destroy unread replies.
+    LINGERING,
+    /// The client has left, and commands of it still run.
+    ORPHANED,
+    CLOSED
+  }
 
   private final Channel channel;
-  private final ContextInternal context;
+  private final Steps steps;
   private final Session session;
   private final CommandInbox inbox;
   private final CommandPipeline pipeline;
   private final ReplyOutbox outbox;
   private final HeldMemory ahead = new HeldMemory();
   private final HeldMemory unread = new HeldMemory();
-  private final CompletableFuture<Void> closable = new CompletableFuture<>();
+  private final CompletableFuture<Void> finished = new CompletableFuture<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-  private enum Phase {
-    OPEN,
-    /// No more commands are taken.
-    ENDING,
-    /// All is answered. What still arrives is discarded: closing now could destroy unread replies.
-    ENDED
-  }
-
-  private Phase phase = Phase.OPEN;
-
-  /// The error after the last reply; null for none.
-  private String farewell;
-
-  /// Null unless the client must do something in time.
-  private Future<?> deadline;
-
-  /// For how many seconds in a row this connection has seen that the node cannot serve, and why.
-  private int outageSeconds;
-
-  private String outageReason;
-
+  private Phase phase = Phase.SERVING;
   private boolean hasInputEnded;
 
-  /// Whether the connection ends as soon as it is idle.
-  private boolean isLeaving;
+  /// What is sent after the last reply; null for nothing.
+  private byte[] farewell;
 
-  private boolean wasQuiet;
-  private boolean isOutputShut;
+  /// For how many seconds in a row this connection has seen that the node cannot serve.
+  private int outageSeconds;
 
-  /// When the last bytes reached this machine, by `System.nanoTime`. Once reading has paused, that
-  /// is unknown, so the time stays as it was until the inbox is empty.
-  private long arrivedNanos = System.nanoTime();
+  // Each timer is null unless it runs.
+  /// For what the client must do in time.
+  private Future<?> deadline;
 
-  private boolean hasPaused;
-
-  /// Whether the client has left, and commands of it are still running; and the timer that ends
-  /// them.
-  private boolean isOrphan;
-
-  private Future<?> orphanEnd;
-
-  /// Null unless a reply may become due.
+  private Future<?> orphanTimer;
+  private Future<?> flushTimer;
   private ScheduledFuture<?> replyTimer;
-
-  private boolean isMoving;
-  private boolean hasWork;
-  private boolean isFlushDue;
-  private boolean isYielding;
 
   RespConnection(
       Channel channel,
@@ -140,17 +124,17 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
       PortCommands table,
       Grouping grouping) {
     this.channel = channel;
-    this.context = context;
+    this.steps = new Steps(channel.eventLoop(), context, this);
     this.session = session;
     this.inbox = new CommandInbox(session);
-    this.pipeline = new CommandPipeline(session, table, grouping, inbox, this::step);
+    this.pipeline = new CommandPipeline(session, table, grouping, steps::now);
     this.outbox = new ReplyOutbox(channel);
     session.subscriptions().deliverTo(this);
   }
 
   @Override
   public void receive(Delivery delivery) {
-    later(
+    steps.later(
         () -> {
           if (admits(delivery)) {
             // The confirmation of the subscription comes first.
@@ -164,7 +148,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
 
   /// Whether a message is to be sent. Ends the connection of a subscriber that may not have it.
   private boolean admits(Delivery delivery) {
-    if (phase != Phase.OPEN || !session.subscriptions().contains(delivery.topic())) {
+    if (!isOpen() || !session.subscriptions().contains(delivery.topic())) {
       return false;
     }
     if (outbox.bytes() > MAX_UNREAD_BYTES) {
@@ -172,12 +156,12 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
     } else if (!session.may(delivery.channel().toRead())) {
       end(null);
     }
-    return phase == Phase.OPEN;
+    return isOpen();
   }
 
   @Override
   public void messagesLost() {
-    later(
+    steps.later(
         () -> {
           if (!session.subscriptions().isEmpty()) {
             end(null);
@@ -185,22 +169,50 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
         });
   }
 
-  /// Ends the connection as soon as all that has arrived is answered. The result ends when the
-  /// socket may be closed. For any thread.
+  /// Ends the connection as soon as it is idle. The result ends when its client has had time to
+  /// read the last reply. For any thread.
   CompletableFuture<Void> stop() {
-    later(
-        () -> {
-          leave("This node is stopping.");
-          wasQuiet = isIdle() && System.nanoTime() - arrivedNanos > LINGER_MILLIS * 1_000_000;
-        });
-    return closable;
+    steps.later(() -> phase = phase == Phase.SERVING ? Phase.STOPPING : phase);
+    return finished;
   }
 
-  /// The node would refuse the waiting commands too, but a rate limit could make that take minutes.
-  private void leave(String reason) {
-    isLeaving = true;
-    pipeline.refuseWaiting(
-        new ProblemException(Problem.of(ProblemKind.NOT_READY, reason + " Nothing was done.")));
+  /// Ends when the connection is closed, and nothing runs for it any more.
+  CompletableFuture<Void> released() {
+    return released;
+  }
+
+  /// Ends the connection after the commands that have begun. For any thread.
+  ///
+  /// If others wait, the client gets a line that is no reply of the protocol. Every library reports
+  /// that to its caller, and none repeats the pipeline. After a plain close, redis-py and go-redis
+  /// would repeat it; and Jedis would hide an error reply for each command.
+  ///
+  /// @param reason a message
+  void cutOff(String reason) {
+    steps.now(
+        () -> {
+          if (!isOpen()) {
+            return;
+          }
+          boolean isCut = pipeline.dropWaiting() || !inbox.isEmpty();
+          if (isCut && CUT_OFF.next().isPresent()) {
+            LOG.warnf(
+                "The pipeline of the Redis client at %s is cut off. %s", session.address(), reason);
+          }
+          String line =
+              "Trefoil cut off the pipeline; its first commands may have run. " + reason + "\r\n";
+          end(isCut ? line.getBytes(UTF_8) : null);
+        });
+  }
+
+  /// Whether commands are taken from a client that is still there.
+  private boolean isOpen() {
+    return phase == Phase.SERVING || phase == Phase.STOPPING;
+  }
+
+  /// A Redis client looks for another node only when its connection closes.
+  private boolean isLeaving() {
+    return phase == Phase.STOPPING || outageSeconds >= LEAVE_SECONDS;
   }
 
   private boolean isIdle() {
@@ -212,10 +224,12 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   /// @param seconds how long that has lasted; 0 if it is over
   /// @param reason why the node is not ready, as a message
   void outageLasts(int seconds, String reason) {
-    later(
+    steps.later(
         () -> {
           outageSeconds = Math.min(outageSeconds + 1, seconds);
-          outageReason = reason;
+          if (outageSeconds >= FORCED_LEAVE_SECONDS) {
+            cutOff(reason);
+          }
         });
   }
 
@@ -227,29 +241,21 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   @Override
   public void channelRead(ChannelHandlerContext handler, Object message) {
     ByteBuf piece = (ByteBuf) message;
-    if (phase == Phase.OPEN) {
-      hasPaused &= !inbox.isEmpty();
-      arrivedNanos = hasPaused ? arrivedNanos : System.nanoTime();
-      pipeline.arrived(piece.readableBytes());
-      inbox.add(ByteBufUtil.getBytes(piece), arrivedNanos);
+    if (isOpen()) {
+      if (isIdle()) {
+        pipeline.begin();
+      }
+      inbox.add(ByteBufUtil.getBytes(piece));
     }
     piece.release();
-    if (inbox.bytes() >= CommandPipeline.PACKET_BYTES) {
-      step(this::limitInbox);
-    }
-  }
-
-  /// Small pieces wait until here, so that the first reply is given with a view of what follows.
-  @Override
-  public void channelReadComplete(ChannelHandlerContext handler) {
-    step(this::limitInbox);
+    steps.now(this::limitInbox);
   }
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext handler) {
-    step(
+    steps.now(
         () -> {
-          if (phase == Phase.OPEN && channel.isWritable() && !session.isUnauthenticated()) {
+          if (isOpen() && channel.isWritable() && !session.isUnauthenticated()) {
             // The client has read a part of its replies.
             cancelDeadline();
           }
@@ -259,7 +265,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   @Override
   public void userEventTriggered(ChannelHandlerContext handler, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
-      step(() -> hasInputEnded = true);
+      steps.now(() -> hasInputEnded = true);
     }
   }
 
@@ -274,11 +280,10 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   @Override
   public void channelInactive(ChannelHandlerContext handler) {
     hasInputEnded = true;
-    isOrphan = phase != Phase.ENDED && !session.isUnauthenticated();
     cancelDeadline();
-    if (isOrphan) {
-      orphanEnd = after(session.settings().resp().timeout().toMillis(), this::abandon);
-      step(() -> {});
+    if ((isOpen() || phase == Phase.ENDING) && !session.isUnauthenticated()) {
+      orphanTimer = steps.after(session.settings().resp().timeout().toMillis(), this::abandon);
+      steps.now(() -> phase = Phase.ORPHANED);
     } else {
       release();
     }
@@ -295,84 +300,67 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   }
 
   private void release() {
-    if (isOrphan) {
-      orphanEnd.cancel(false);
+    if (orphanTimer != null) {
+      orphanTimer.cancel(false);
     }
-    isOrphan = false;
-    phase = Phase.ENDED;
+    phase = Phase.CLOSED;
     cancelDeadline();
     inbox.clear();
     pipeline.close();
     outbox.clear();
     ahead.close();
     unread.close();
-    closable.complete(null);
+    finished.complete(null);
+    released.complete(null);
   }
 
-  private void later(Runnable change) {
-    channel.eventLoop().execute(() -> step(change));
-  }
-
-  /// Makes a change on the connection's thread, and does all that follows from it.
-  private void step(Runnable change) {
-    if (!channel.eventLoop().inEventLoop()) {
-      later(change);
+  @Override
+  public void round() {
+    if (phase == Phase.CLOSED) {
       return;
     }
-    hasWork = true;
-    if (isMoving) {
-      change.run();
-      return;
+    pipeline.drain(outbox);
+    if (phase == Phase.ORPHANED) {
+      outbox.clear();
+    } else if (outbox.bytes() >= ReplyOutbox.PART) {
+      outbox.flush();
     }
-    isMoving = true;
-    ContextInternal outer = context.beginDispatch();
-    try {
-      change.run();
-      move();
-    } catch (RuntimeException defect) {
-      LOG.error("A connection of the Redis protocol failed", defect);
-      drop();
-    } finally {
-      context.endDispatch(outer);
-      isMoving = false;
+    if (channel.isWritable() || phase == Phase.ORPHANED) {
+      decode();
+      pipeline.start();
     }
+    watchReply();
   }
 
-  private void move() {
-    for (int round = 0; hasWork && !isYielding && (channel.isActive() || isOrphan); round++) {
-      hasWork = false;
-      pipeline.drain(outbox);
-      if (isOrphan) {
-        outbox.clear();
-      } else if (outbox.bytes() >= ReplyOutbox.PART) {
-        outbox.flush();
-      }
-      if (channel.isWritable() || isOrphan) {
-        decode();
-        pipeline.start();
-      }
-      watchReply();
-      if (!hasWork) {
-        send();
-      } else if (round >= (session.isUnauthenticated() ? MAX_UNAUTHENTICATED_ROUNDS : MAX_ROUNDS)) {
-        isYielding = true;
-        after(0, () -> isYielding = false);
-      }
-    }
+  @Override
+  public int maxRounds() {
+    return session.isUnauthenticated() ? MAX_UNAUTHENTICATED_ROUNDS : MAX_ROUNDS;
+  }
+
+  @Override
+  public void settle() {
     if (channel.isActive()) {
       count();
       watchTime();
       boolean reads = !hasInputEnded && (inbox.bytes() == 0 || readsAhead());
-      hasPaused |= !reads;
+      if (!reads) {
+        inbox.pause();
+      }
       channel.config().setAutoRead(reads);
     }
   }
 
+  @Override
+  public void broken(RuntimeException defect) {
+    LOG.error("A connection of the Redis protocol failed", defect);
+    drop();
+  }
+
   private boolean readsAhead() {
-    Budget budget = session.memory().requests();
     return !session.isUnauthenticated()
         && (!channel.isWritable()
-            || inbox.bytes() < READ_AHEAD_BYTES && budget.used() < budget.capacity() / 4);
+            || (inbox.bytes() < AHEAD_OF_LARGE_BYTES || !pipeline.hasLargeCommand())
+                && session.memory().requests().hasRoomAhead(session.client()));
   }
 
   /// One timer serves all commands, so a quick one costs none.
@@ -384,7 +372,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
         replyTimer.cancel(false);
       }
       replyTimer =
-          after(
+          steps.after(
               millis,
               () -> {
                 replyTimer = null;
@@ -395,13 +383,15 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
 
   private void decode() {
     try {
-      while (phase == Phase.OPEN && pipeline.hasRoom()) {
-        if (isTimeToLeave()) {
-          leave(outageReason);
+      while ((isOpen() || phase == Phase.ORPHANED) && pipeline.hasRoom()) {
+        if (!inbox.isEmpty() && pipeline.isTooLate(inbox.arrivedNanos())) {
+          cutOff("go-redis would not wait for the rest.");
         }
         Optional<ReceivedCommand> next = session.hasQuit() ? Optional.empty() : inbox.next();
         if (next.isEmpty()) {
-          if (hasInputEnded || session.hasQuit() || isLeaving && isIdle()) {
+          if (hasInputEnded
+              || session.hasQuit()
+              || isLeaving() && isIdle() && !session.hasTransaction()) {
             end(null);
           }
           return;
@@ -411,66 +401,73 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
         }
         if (next.get().isBlank()) {
           // It takes a round, or a flood of them would keep the event loop.
-          step(next.get()::release);
+          steps.now(next.get()::release);
           return;
         }
         pipeline.add(next.get(), inbox.arrivedNanos());
       }
     } catch (FramingException malformed) {
-      end("ERR " + malformed.getMessage());
+      end(error("ERR " + malformed.getMessage()));
     }
   }
 
-  /// Some libraries reconnect without telling the application. They would send the rest of a
-  /// transaction without its MULTI or WATCH, so an open transaction gets more time.
-  private boolean isTimeToLeave() {
-    if (isLeaving || outageSeconds < LEAVE_SECONDS || inbox.hasHalfCommand()) {
-      return false;
+  @Override
+  public void rest() {
+    switch (phase) {
+      case SERVING, STOPPING -> send();
+      case ENDING -> {
+        if (pipeline.isEmpty() && farewell != null) {
+          outbox.add(farewell);
+          farewell = null;
+        }
+        send();
+        if (phase == Phase.ENDING && pipeline.isEmpty() && outbox.bytes() == 0) {
+          hangUp();
+        }
+      }
+      case LINGERING -> {
+        if (hasInputEnded) {
+          drop();
+        }
+      }
+      case ORPHANED -> {
+        if (pipeline.isEmpty()) {
+          release();
+        }
+      }
+      case FLUSHING, CLOSED -> {}
     }
-    return outageSeconds >= FORCED_LEAVE_SECONDS || isIdle() && !session.hasTransaction();
   }
 
   private void send() {
-    if (isOrphan && pipeline.isEmpty()) {
-      release();
-    } else if (pipeline.isEmpty()) {
-      if (farewell != null) {
-        outbox.add(ReplyEncoder.encode(new Reply.Failure(farewell), session.protocol()));
-        farewell = null;
-      }
+    if (pipeline.isEmpty()) {
       outbox.flush();
-      if (phase != Phase.OPEN && outbox.bytes() == 0) {
-        hangUp();
-      }
-    } else if (outbox.bytes() > 0 && !isFlushDue && channel.isWritable()) {
-      isFlushDue = true;
-      after(
-          FLUSH_MILLIS,
-          () -> {
-            isFlushDue = false;
-            outbox.flush();
-          });
+    } else if (outbox.bytes() > 0 && flushTimer == null && channel.isWritable()) {
+      flushTimer =
+          steps.after(
+              isLeaving() ? LEAVING_FLUSH_MILLIS : FLUSH_MILLIS,
+              () -> {
+                flushTimer = null;
+                outbox.flush();
+              });
     }
   }
 
   private void hangUp() {
-    if (phase == Phase.ENDING) {
-      phase = Phase.ENDED;
-      SslHandler tls = channel.pipeline().get(SslHandler.class);
-      (tls == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : tls.closeOutbound())
-          .addListener(
-              _ ->
-                  step(
-                      () -> {
-                        if (channel instanceof DuplexChannel socket) {
-                          socket.shutdownOutput();
-                        }
-                        isOutputShut = true;
-                        after(wasQuiet ? 0 : LINGER_MILLIS, () -> closable.complete(null));
-                      }));
-    }
-    if (hasInputEnded && isOutputShut) {
-      drop();
+    phase = Phase.FLUSHING;
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    (tls == null ? channel.writeAndFlush(Unpooled.EMPTY_BUFFER) : tls.closeOutbound())
+        .addListener(_ -> steps.now(this::linger));
+  }
+
+  private void linger() {
+    if (phase == Phase.FLUSHING) {
+      phase = Phase.LINGERING;
+      if (channel instanceof DuplexChannel socket) {
+        socket.shutdownOutput();
+      }
+      steps.after(
+          Math.max(0, LAST_READ_MILLIS - outbox.quietMillis()), () -> finished.complete(null));
     }
   }
 
@@ -481,28 +478,26 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   private void count() {
     ClientMemory memory = session.memory();
     if (!ahead.set(budget(memory.requests()), session, inbox.bytes() + pipeline.uncountedBytes())) {
-      later(this::endForMemory);
+      steps.later(this::endForMemory);
     }
     // Once the output is shut down, Netty holds nothing, but says that it is endlessly behind.
     long behind = channel.bytesBeforeWritable();
     long unsent =
         outbox.ownBytes() + pipeline.replyBytes() + (behind == Long.MAX_VALUE ? 0 : behind);
     if (!unread.set(budget(memory.answers()), session, unsent)) {
-      later(this::drop);
+      steps.later(this::drop);
     }
   }
 
   /// A client that does not read may send more only while its budget has room.
   private void limitInbox() {
-    if (phase == Phase.OPEN && !channel.isWritable() && !ahead.hasRoom()) {
+    if (isOpen() && !channel.isWritable() && !ahead.hasRoom()) {
       endForMemory();
     }
   }
 
   private void endForMemory() {
-    end(
-        "ERR This client sent more commands ahead of their replies than this node has"
-            + " memory for. This command and all later ones were not run.");
+    cutOff("The client sent more commands ahead of their replies than the node has memory for.");
   }
 
   /// An idle client has all the time. A client has a deadline if the node waits for its token, for
@@ -510,7 +505,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
   private void watchTime() {
     boolean isWaiting = pipeline.isEmpty() || !channel.isWritable();
     boolean isOwed =
-        phase == Phase.OPEN
+        isOpen()
             ? session.isUnauthenticated()
                 || !channel.isWritable()
                 || inbox.hasHalfCommand() && inbox.bytes() == 0
@@ -518,26 +513,23 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
     if (!isOwed) {
       cancelDeadline();
     } else if (deadline == null) {
-      deadline = after(ClientMemory.UPLOAD_TIME.toMillis(), this::timedOut);
+      deadline = steps.after(ClientMemory.UPLOAD_TIME.toMillis(), this::timedOut);
     }
   }
 
   private void timedOut() {
-    if (phase == Phase.OPEN && channel.isWritable()) {
+    if (isOpen() && channel.isWritable()) {
       end(
-          "%s did not arrive within %d s."
-              .formatted(
-                  session.isUnauthenticated()
-                      ? "NOAUTH A valid token"
-                      : "ERR The rest of the command",
-                  ClientMemory.UPLOAD_TIME.toSeconds()));
+          error(
+              "%s did not arrive within %d s."
+                  .formatted(
+                      session.isUnauthenticated()
+                          ? "NOAUTH A valid token"
+                          : "ERR The rest of the command",
+                      ClientMemory.UPLOAD_TIME.toSeconds())));
     } else {
       drop();
     }
-  }
-
-  private ScheduledFuture<?> after(long millis, Runnable change) {
-    return channel.eventLoop().schedule(() -> step(change), millis, TimeUnit.MILLISECONDS);
   }
 
   private void cancelDeadline() {
@@ -547,18 +539,25 @@ final class RespConnection extends ChannelInboundHandlerAdapter implements Subsc
     }
   }
 
-  private void end(String error) {
-    if (phase == Phase.OPEN) {
+  private byte[] error(String text) {
+    return ReplyEncoder.encode(new Reply.Failure(text), session.protocol());
+  }
+
+  /// Takes no more commands.
+  ///
+  /// @param last what is sent after the last reply; null for nothing
+  private void end(byte[] last) {
+    inbox.clear();
+    if (isOpen()) {
       phase = Phase.ENDING;
-      farewell = error;
-      inbox.clear();
+      farewell = last;
       cancelDeadline();
     }
   }
 
   /// Closes the connection without sending what its client has not read.
   private void drop() {
-    phase = Phase.ENDED;
+    phase = Phase.CLOSED;
     channel.unsafe().close(channel.newPromise());
   }
 }

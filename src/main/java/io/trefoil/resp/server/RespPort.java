@@ -7,6 +7,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.quarkus.arc.All;
 import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -40,6 +41,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -61,8 +63,16 @@ public class RespPort {
   /// Servers of Vert.x with the same negative port share one free port. Quarkus uses -1 to -3.
   private static final int ANY_PORT = -6379;
 
-  /// How long a stopping node waits for clients to take their last replies.
-  private static final long STOP_SECONDS = 3;
+  /// How long a stopping node waits for pipelines and transactions to end. A supervisor may kill
+  /// the process after 30 s.
+  private static final Duration STOP_TIME = Duration.ofSeconds(10);
+
+  /// How long it then waits for the commands that have begun.
+  private static final long CUT_OFF_SECONDS = 3;
+
+  /// How long the sockets stay open after that. Bytes that arrive at a closed socket reset the
+  /// connection, which destroys the replies on their way.
+  private static final long LINGER_SECONDS = 1;
 
   /// A client is behind when the system takes no more, and so much waits here.
   private static final WriteBufferWaterMark BEHIND = new WriteBufferWaterMark(4 << 10, 8 << 10);
@@ -79,6 +89,12 @@ public class RespPort {
 
   /// For how many seconds in a row the node could not serve.
   private int outageSeconds;
+
+  /// The listening socket; null until it has accepted a connection.
+  private volatile Channel listener;
+
+  /// Null until the node stops. Ends when the sockets may be closed.
+  private volatile CompletableFuture<Void> lingered;
 
   @Inject
   RespPort(
@@ -144,6 +160,9 @@ public class RespPort {
     if (words.isEmpty()) { // A gap: messages for this node were lost.
       connections.forEach(RespConnection::messagesLost);
       return request;
+    }
+    if (words.equals(Sentinel.NEWS)) {
+      services.sentinel().ask();
     }
     try {
       return ProgramCodec.encode(
@@ -216,25 +235,54 @@ public class RespPort {
         new Session(services, ids.incrementAndGet(), socket.remoteAddress(), channel.eventLoop());
     var connection = new RespConnection(channel, context.duplicate(), session, table, grouping);
     channel.pipeline().addBefore(last.name(), "resp", connection);
+    listener = channel.parent();
     connections.add(connection);
+    var _ = connection.released().thenRun(() -> connections.remove(connection));
     gauge.add(1);
-    channel
-        .closeFuture()
-        .addListener(
-            _ -> {
-              connections.remove(connection);
-              gauge.add(-1);
-            });
+    channel.closeFuture().addListener(_ -> gauge.add(-1));
+    if (lingered != null) {
+      var _ = connection.stop();
+    }
   }
 
-  /// The node has finished its operations by now, and refuses new ones.
+  /// Runs before the node reports that it is not ready. Load balancers and clients of Sentinel then
+  /// cut their connections to it, and would repeat the commands that are under way.
+  void drain(@Observes @Priority(0) ShutdownDelayInitiatedEvent event) {
+    if (!servers.isEmpty()) {
+      services.sentinel().stopping();
+      CompletableFuture<Void> ended = endConnections(STOP_TIME);
+      long handover = Sentinel.handover(services.settings().resp().timeout()).toMillis();
+      ended.copy().completeOnTimeout(null, handover, TimeUnit.MILLISECONDS).join();
+      services.sentinel().stopped();
+      ended.join();
+    }
+  }
+
+  /// The node has finished its operations by now.
   void stop(@Observes ShutdownEvent event) {
-    endConnections().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS).join();
+    if (lingered != null && !connections.isEmpty()) {
+      lingered.join();
+    }
     servers.forEach(NetServer::close);
   }
 
-  CompletableFuture<Void> endConnections() {
-    return CompletableFuture.allOf(
-        connections.stream().map(RespConnection::stop).toArray(CompletableFuture<?>[]::new));
+  /// Accepts no more connections, and ends each as soon as it is idle, or else after a time.
+  CompletableFuture<Void> endConnections(Duration time) {
+    lingered = new CompletableFuture<>();
+    if (listener == null) {
+      servers.forEach(NetServer::close);
+    } else {
+      // Closing the servers would close their connections too.
+      listener.close().syncUninterruptibly();
+    }
+    CompletableFuture<Void> finished =
+        CompletableFuture.allOf(
+            connections.stream().map(RespConnection::stop).toArray(CompletableFuture<?>[]::new));
+    return finished
+        .copy()
+        .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS)
+        .thenRun(() -> connections.forEach(each -> each.cutOff("The node is stopping.")))
+        .thenCompose(_ -> finished.completeOnTimeout(null, CUT_OFF_SECONDS, TimeUnit.SECONDS))
+        .thenRun(() -> lingered.completeOnTimeout(null, LINGER_SECONDS, TimeUnit.SECONDS));
   }
 }

@@ -211,9 +211,8 @@ final class NodeTicker {
               .map(MapMember::id)
               .filter(node.membership()::isReachable)
               .collect(Collectors.toSet());
-      status.setQuorums(
-          map.replicaSets().stream().allMatch(set -> Quorum.survivesFailure(set, live::contains)),
-          key -> !Quorum.isMet(map.replicaSet(map.partitions().of(key)), live));
+      status.setSurvivesFailure(
+          map.replicaSets().stream().allMatch(set -> Quorum.survivesFailure(set, live::contains)));
     }
   }
 }

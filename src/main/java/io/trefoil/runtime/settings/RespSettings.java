@@ -17,9 +17,9 @@ public interface RespSettings {
   @WithDefault("program")
   Order order();
 
-  /// The time for one operation on a key, or for one page of a listing. A command, or a pipeline
-  /// that writes, is answered within 1.1 times as long. Clients must wait longer than that, or they
-  /// send it again.
+  /// The time for one operation on a key, or for one page of a listing. A command is answered
+  /// within 1.1 times as long from its turn. Clients must wait longer than that, or they send it
+  /// again.
   @Bounds(min = "10ms", max = "60s")
   @WithDefault("2s")
   Duration timeout();

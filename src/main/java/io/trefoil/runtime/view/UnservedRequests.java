@@ -69,7 +69,7 @@ final class UnservedRequests {
   String numbers() {
     List<String> parts = new ArrayList<>();
     if (refused > 0) {
-      parts.add(format("%,d got 429 or TRYAGAIN at %s", refused, at(MemberLoad::refused)));
+      parts.add(format("%,d got 429 or NOTDONE at %s", refused, at(MemberLoad::refused)));
     }
     if (failed > 0) {
       parts.add(

@@ -64,7 +64,7 @@ enum ClientProtocol {
       return (login.startsWith("-") ? login : reply)
           .replaceFirst("^-(NOAUTH|WRONGPASS)", "401")
           .replaceFirst("^-NOPERM", "403")
-          .replaceFirst("^-TRYAGAIN", "429");
+          .replaceFirst("^-NOTDONE", "429");
     }
   }
 

@@ -97,7 +97,7 @@ final class FailoverSteps {
       } catch (JedisConnectionException _) {
         // The node is down.
       } catch (JedisDataException error) {
-        assertTrue(error.getMessage().matches("(TRYAGAIN|UNKNOWN) .*"), error::getMessage);
+        assertTrue(error.getMessage().matches("(NOTDONE|UNKNOWN) .*"), error::getMessage);
       }
     }
   }

@@ -52,7 +52,7 @@ record PubSubSteps(WireConnection publisher, List<WireConnection> subscribers) {
         long began = System.nanoTime();
         log.add(exchange(publisher, any(OF_PUBLISHER, random)));
         if (System.nanoTime() - began > Duration.ofSeconds(1).toNanos()) {
-          throw new IOException("TRYAGAIN a node has stalled, so it may not have been counted");
+          throw new IOException("NOTDONE a node has stalled, so it may not have been counted");
         }
         // The second PING comes after every message that a connection's thread was handed.
         for (WireConnection each : subscribers) {

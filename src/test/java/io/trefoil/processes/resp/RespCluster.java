@@ -42,7 +42,7 @@ record RespCluster(RunningCluster nodes) implements AutoCloseable {
           SHOP,
           "shop writer:shop/,writer:trefoil/resp/7/");
 
-  private static final Pattern STALL = Pattern.compile("(^|<|: )(TRYAGAIN|UNKNOWN) ");
+  private static final Pattern STALL = Pattern.compile("(^|<|: )(NOTDONE|UNKNOWN) ");
 
   static RespCluster start(Path folder) throws IOException {
     List<String> lines =

@@ -91,7 +91,7 @@ class SameRepliesIT {
   /// Lets [RespCluster#fromEmpty] begin again.
   static List<WireReply> withoutStall(List<WireReply> replies) throws IOException {
     for (WireReply reply : replies) {
-      if (reply.text().matches("(TRYAGAIN|UNKNOWN) .*")) {
+      if (reply.text().matches("(NOTDONE|UNKNOWN) .*")) {
         throw new IOException(reply.text());
       }
     }

@@ -20,7 +20,7 @@ record StoppingSteps(RespCluster cluster) {
       client.expect("AUTH " + RespCluster.WRITER, "+OK");
       client.send(INCREMENT.repeat(500));
       for (String reply = client.read(); !reply.equals(RawResp.CLOSED); reply = client.read()) {
-        assertTrue(reply.matches("(:|-TRYAGAIN|-NOTDONE|-UNKNOWN).*"), reply);
+        assertTrue(reply.matches("(:|-NOTDONE|-UNKNOWN).*"), reply);
         unknown += reply.startsWith("-UNKNOWN") ? 1 : 0;
         if (reply.startsWith(":") && ++done == 1) {
           node.destroy();

@@ -138,7 +138,7 @@ class BadInputTest extends TestPort {
     for (; reply.startsWith(":") || reply.equals(LARGE); reply = client.read()) {
       count = reply.equals(LARGE) ? count : reply.substring(1);
     }
-    assertTrue(reply.endsWith("all later ones were not run."), reply);
+    assertTrue(reply.startsWith(CUT_OFF) && reply.endsWith("has memory for."), reply);
     connect().expect("GET n", count);
   }
 

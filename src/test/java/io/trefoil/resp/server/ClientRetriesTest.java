@@ -1,17 +1,16 @@
 package io.trefoil.resp.server;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.resp.RawResp;
 import io.trefoil.runtime.access.TokenTable;
-import io.trefoil.runtime.view.Readiness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,31 +24,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ClientRetriesTest extends TestPort {
   private static final String SHORT = "resp.timeout=2s";
-  private static final String LATE = "-TRYAGAIN The pipeline took longer *";
 
   @ParameterizedTest
-  @CsvSource({
-    "INCR a, -TRYAGAIN *",
-    "GET a; GET b, -TRYAGAIN *; nil",
-    "GET a; INCR b, -NOTDONE *; :1",
-    "GET a; GET b; SET c 1, -NOTDONE *; nil; +OK",
-    "GET a; PING; INCR b, -NOTDONE *; +PONG; :1",
-    "MGET a b; MULTI; INCR b; EXEC, -NOTDONE *; [:1]",
-    "GET a; PUBLISH c 1, -NOTDONE *; :0",
-    "MGET a b; EVAL return(1) 1 b, -NOTDONE *; :1"
-  })
-  void theFirstReplyIsTryagainOnlyIfNoWriteFollows(String commands, String replies)
-      throws IOException {
-    RawResp client = start();
-    client.expect("INCR before; EVAL return(1) 1 b", ":1; :1");
+  @ValueSource(strings = {"INCR a", "GET a", "MGET a b", "GET a; GET b", "GET a; INCR b"})
+  void aTemporaryFailureHasACodeThatNoLibraryRepeats(String commands) throws IOException {
     node.next(NOT_DONE);
-    client.expect(commands, replies);
+    start().expect(commands, "-NOTDONE *");
   }
 
+  /// The first command does not end before the client has written the last.
   @Test
-  void aWriteMayStillBeOnItsWayBehindManyReads() throws IOException {
-    node.next(NOT_DONE);
-    start().expect("GET a;" + "GET b;".repeat(100), "-NOTDONE *");
+  @Tag("slow")
+  void theNodeReadsALongPipelineBeforeItRunsIt() throws IOException {
+    RawResp client = start();
+    client.send(
+        RawResp.encode("INCR slow") + RawResp.encode("ECHO " + "x".repeat(1_000)).repeat(10_000));
+    await(() -> services.memory().requests().used() > 9 * MIB);
+    node.gate.complete(null);
+    assertEquals(1_000, client.read(10_001).getLast().length());
   }
 
   @Test
@@ -66,7 +58,7 @@ class ClientRetriesTest extends TestPort {
   void aPipelineIsAnsweredAlthoughTheNodeIsNot() throws IOException {
     String rest = "INCR b;".repeat(5_000) + "PUBLISH c 1; MULTI; INCR b; EXEC";
     RawResp client = start(SHORT);
-    client.expect("INCR a; INCR slow;" + rest, ":1; -UNKNOWN *; +OK; +QUEUED; " + LATE);
+    client.expect("INCR a; INCR slow;" + rest, ":1; -UNKNOWN *; +OK; +QUEUED; " + BEHIND);
     assertEquals("Call a", operations());
     assertTrue(node.slowSource.hasLeft());
     client.expect("INCR b", ":1");
@@ -75,12 +67,13 @@ class ClientRetriesTest extends TestPort {
   @ParameterizedTest
   @Tag("slow")
   @CsvSource({
-    "GET slow, -TRYAGAIN *",
+    "GET slow, -NOTDONE *",
     "MULTI; INCR slow; EXEC, +OK; +QUEUED; -UNKNOWN *",
     "EVAL return(1) 1 slow, -UNKNOWN *",
     "WATCH slow; MULTI; INCR a; EXEC, -NOTDONE *; -EXECABORT *",
-    "CLIENT SETINFO LIB-NAME go-redis(); SET slow 1; SET a 1, +OK; -UNKNOWN *; " + LATE,
-    "CLIENT SETINFO LIB-NAME redis-py; INCR slow; INCR a, +OK; -UNKNOWN *; :1"
+    "MSET slow 1 z 1, -UNKNOWN *",
+    "CLIENT SETINFO LIB-NAME go-redis(); SET slow 1; SET a 1, +OK; -UNKNOWN *; " + BEHIND,
+    "CLIENT SETINFO LIB-NAME redis-py; INCR slow; INCR a, +OK; -UNKNOWN *; " + BEHIND
   })
   void everyKindOfCommandIsAnsweredWhenItsTimeIsOver(String commands, String replies)
       throws IOException {
@@ -96,19 +89,38 @@ class ClientRetriesTest extends TestPort {
   /// At this rate, 300 commands take three seconds.
   @ParameterizedTest
   @Tag("slow")
-  @CsvSource({"go-redis(), SET a 1, true", "'', INCR a, true", "redis-py, INCR a, false"})
-  void aPipelineIsCutShortIfItsClientWouldRepeatIt(String library, String command, boolean isCut)
+  @CsvSource({
+    "go-redis(), SET a 1, true",
+    "go-redis(), GET a, true",
+    "'', SET a 1, false",
+    "'', HSET a method GET, false",
+    "'', INCR a, false",
+    "redis-py, INCR a, false"
+  })
+  void onlyAPipelineOfGoRedisHasOneTimeout(String library, String command, boolean isCut)
       throws IOException {
     RawResp client = start(SHORT, "limits.operations-per-second=100");
     client.ask(library.isEmpty() ? "PING" : "CLIENT SETINFO LIB-NAME " + library);
-    assertEquals(isCut, client.ask((command + ";").repeat(300)).contains("pipeline took longer"));
+    assertEquals(isCut, client.ask((command + ";").repeat(300)).contains("-NOTDONE"));
   }
 
+  /// The event loops stand still for longer than go-redis waits.
   @Test
-  @Tag("slow")
-  void aBulkLoadTakesAsLongAsItNeeds() throws IOException {
-    RawResp client = start(SHORT, "limits.operations-per-second=100");
-    assertFalse(client.ask("SET a 1;".repeat(300)).contains("-"));
+  void aPipelineOfGoRedisIsCutOffIfEvenItsRefusalsAreLate() throws IOException {
+    RawResp client = start("resp.timeout=500ms");
+    client.ask("CLIENT SETINFO LIB-NAME go-redis()");
+    client.send(RawResp.encode("INCR slow;" + "INCR a;".repeat(1_000)));
+    await(() -> services.memory().requests().used() > 0);
+    vertx.getEventLoopGroup().forEach(loop -> loop.execute(ClientRetriesTest::stall));
+
+    List<String> replies = client.read(1_001);
+
+    assertTrue(replies.contains(CUT_OFF + "go-redis would not wait for the rest."));
+    assertEquals("", operations());
+  }
+
+  private static void stall() {
+    assertDoesNotThrow(() -> Thread.sleep(700));
   }
 
   @Test
@@ -117,24 +129,5 @@ class ClientRetriesTest extends TestPort {
     node.reached.join();
     node.gate.complete(null);
     assertFalse(node.slowSource.acceptsLongerTimeout());
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aNodeAnswersAllThatHasArrivedBeforeItLeaves(boolean isStopping) throws IOException {
-    RawResp client = start();
-    client.send(RawResp.encode("INCR slow; MSET b 1 c 1;" + "INCR a;".repeat(3_000)));
-    node.reached.join();
-    if (isStopping) {
-      var _ = port.endConnections();
-    } else {
-      node.show(new Readiness(false, "It is isolated.", Map.of()));
-      Collections.nCopies(RespConnection.FORCED_LEAVE_SECONDS, port)
-          .forEach(RespPort::secondPassed);
-    }
-    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
-    node.gate.complete(null);
-
-    assertEquals(3_002, client.read(3_003).indexOf(RawResp.CLOSED));
   }
 }

@@ -1,7 +1,6 @@
 package io.trefoil.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.operation.Outcome;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -36,9 +36,9 @@ class CommandPipelineTest extends TestPort {
     try (var log = new CapturedLog(ErrorReplies.class)) {
       node.next(new Outcome.NoSnapshot());
 
-      start().expect("INCR a; INCR a; GET b", "-UNKNOWN *; -UNKNOWN *; nil");
+      start().expect("INCR a; INCR a; GET b", "-UNKNOWN *; -UNKNOWN *; " + BEHIND);
 
-      assertEquals("Call a, Get b", operations());
+      assertEquals("Call a", operations());
       assertEquals(1, log.causes.size());
     }
   }
@@ -108,27 +108,40 @@ class CommandPipelineTest extends TestPort {
   }
 
   @Test
-  void failuresLeaveTheConnectionOpenAndNothingIsRepeated() throws IOException {
-    List.of(UNKNOWN, NOT_DONE, UNKNOWN).forEach(node::next);
+  void noWaitingCommandOvertakesAFailedOneButTheNextPipelineRuns() throws IOException {
+    RawResp client = start();
+    node.next(UNKNOWN);
+    client.expect(
+        "INCR a; INCR a; DEL lock; GET a", "-UNKNOWN *; -UNKNOWN *" + ("; " + BEHIND).repeat(2));
+    node.next(NOT_DONE);
+    client.expect("SET b 1; INCR c", "-NOTDONE *trefoil.resp.timeout*; " + BEHIND);
+    client.expect("INCR c", ":1");
+    assertEquals("Call a, Put b, Call c", operations());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MGET a b, " + BEHIND,
+    "DBSIZE, " + BEHIND,
+    "PUBLISH c 1, " + BEHIND,
+    "MULTI; INCR a; EXEC, +OK; +QUEUED; " + BEHIND,
+    "WATCH a; MULTI; INCR a; EXEC, " + BEHIND + "; +OK; +QUEUED; -EXECABORT *",
+    "SELECT 1; ECHO a; PING, +OK; a; +PONG"
+  })
+  void behindAFailureOnlyCommandsOfTheConnectionItselfRun(String commands, String replies)
+      throws IOException {
+    RawResp client = start();
+    node.next(NOT_DONE);
+    client.expect("SET first 1; " + commands, "-NOTDONE *; " + replies);
+    assertEquals("Put first", operations());
+  }
+
+  @Test
+  void theTextOfAScriptsErrorStopsNothing() throws IOException {
     start()
         .expect(
-            "INCR a; INCR a; SET b 1; GET a; INCR c",
-            "-UNKNOWN *; -UNKNOWN *; -TRYAGAIN *trefoil.resp.timeout*; -TRYAGAIN *; :1");
-    assertEquals("Call a, Put b, Get a, Call c", operations());
-  }
-
-  @Test
-  void onlyTheFirstKeyWithoutAQuorumIsWaitedFor() throws IOException {
-    node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
-    start().expect("GET lost1; INCR lost2; INCR a", "-NOTDONE *; -TRYAGAIN Too few replicas *; :1");
-    assertEquals("Get lost1, Call a", operations());
-  }
-
-  /// The key "a" has its quorum again. Membership may be wrong about the next failure.
-  @Test
-  void afterAnOutageAKeyWithoutAQuorumIsWaitedForAgain() throws IOException {
-    node.next(new Outcome.NotDone(new Outcome.Reason.NoQuorum(List.of())));
-    start().expect("GET a; INCR lost", "-NOTDONE *; :1");
+            "EVAL return{err='UNKNOWN\\32x'} 0; EVAL return{err='NOTDONE\\32x'} 0; INCR a",
+            "-UNKNOWN x; -NOTDONE x; :1");
   }
 
   /// A busy machine only makes it take longer.
@@ -138,23 +151,6 @@ class CommandPipelineTest extends TestPort {
     long begun = System.nanoTime();
     client.expect("INCR a;".repeat(130) + "INCR b", "*; :130; :1");
     assertTrue(System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(1));
-  }
-
-  @Test
-  void aStoppingPortAnswersWhatItHasBegun() throws IOException {
-    RawResp idle = start();
-    idle.expect("PING", "+PONG");
-    RawResp busy = connect();
-    busy.send(RawResp.encode("INCR slow; INCR a"));
-    node.reached.join();
-    var stopped = port.endConnections();
-    assertEquals(RawResp.CLOSED, idle.read());
-    assertFalse(stopped.isDone());
-    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
-    node.gate.complete(null);
-    String refused = "-TRYAGAIN This node is stopping. Nothing was done.";
-    assertEquals(List.of(":1", refused, RawResp.CLOSED), busy.read(3));
-    stopped.join();
   }
 
   @Test

@@ -54,7 +54,7 @@ class CommandsInPartsTest extends TestPort {
   @Test
   void theNextCommandIsRefusedAgain() throws IOException {
     start("limits.operations-per-second=4")
-        .expect("DBSIZE; EXISTS " + keys(1_000) + "; GET a", ":0; *; -TRYAGAIN *");
+        .expect("DBSIZE; EXISTS " + keys(1_000) + "; GET a", ":0; *; -NOTDONE *");
   }
 
   private static String keys(int count) {

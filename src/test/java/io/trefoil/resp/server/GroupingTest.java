@@ -49,18 +49,17 @@ class GroupingTest extends TestPort {
   }
 
   @Test
-  void afterAGroupThatDidNothingOnlyTheGuiltyCommandFails() throws IOException {
-    List.of(NOT_DONE, NOT_DONE).forEach(node::next);
-    start().expect(FOUR, "-NOTDONE *; :1; :1; :1");
+  void afterAGroupThatDidNothingItsCommandsRunOneByOne() throws IOException {
+    node.next(NOT_DONE);
+    start().expect(FOUR, ":1; :1; :1; :1");
     assertEquals("ProgramTransaction a, " + ONE_BY_ONE, operations());
   }
 
-  /// Another client may have copied `d` to `y` by the time that `GET y` would run again.
   @Test
-  void afterAnUnknownOutcomeOnlyTheReadsBehindTheLastWriteRunAgain() throws IOException {
+  void afterAnUnknownOutcomeNoCommandRunsAgain() throws IOException {
     node.next(UNKNOWN);
-    start().expect("GET a; GET y; " + FOUR + "; GET z", "-UNKNOWN *; ".repeat(6) + "nil");
-    assertEquals("ProgramTransaction a, Get z", operations());
+    start().expect("GET a; GET y; " + FOUR + "; GET z", "-UNKNOWN *; ".repeat(6) + BEHIND);
+    assertEquals("ProgramTransaction a", operations());
   }
 
   @Test

@@ -152,7 +152,7 @@ class PubSubTest extends TestPort {
   @Test
   void aNodeThatIsNotReadyConfirmsNoSubscription() throws IOException {
     node.show(new Readiness(false, "The node is isolated.", Map.of()));
-    start().expect("SUBSCRIBE c; PUBLISH c 1", "-NOTDONE The node is isolated*; -TRYAGAIN *");
+    start().expect("SUBSCRIBE c; PUBLISH c 1", "-NOTDONE The node is isolated*; -NOTDONE *");
   }
 
   @Test
@@ -182,6 +182,23 @@ class PubSubTest extends TestPort {
     client.expect(question, "[host, 7]");
     node.show(new Readiness(false, "The node is draining.", Map.of()));
     client.expect(question + "; SENTINEL MASTERS", "nil; []");
+  }
+
+  @Test
+  void aStoppingMasterIsNamedUntilItsConnectionsHaveEndedAndAQuestionWaitsForThat()
+      throws IOException {
+    RawResp client = start();
+    var sentinel = services.sentinel();
+    sentinel.secondPassed(new Address("host", 7));
+    sentinel.stopping();
+
+    client.send(RawResp.encode("SENTINEL get-master-addr-by-name mymaster"));
+    await(sentinel::isMasterStopping);
+    var answers = List.of(ProgramCodec.encode(sentinel.answer()));
+    assertEquals(7, sentinel.choose(new BroadcastResult(answers, true)).orElseThrow().port());
+    sentinel.stopped();
+
+    assertEquals("nil", client.read());
   }
 
   @Test

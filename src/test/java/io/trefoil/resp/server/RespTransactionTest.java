@@ -109,14 +109,18 @@ class RespTransactionTest extends TestPort {
   @Test
   void aTransactionDoesNotRunWithoutItsWatch() throws IOException {
     node.next(NOT_DONE);
-    start().expect("WATCH a; MULTI; INCR a; EXEC; GET a", "-NOTDONE *; -EXECABORT *; nil");
+    RawResp client = start();
+    client.expect("WATCH a", "-NOTDONE *");
+    client.expect("MULTI; INCR a; EXEC; GET a", "+OK; +QUEUED; -EXECABORT *; nil");
   }
 
   @Test
   void execSaysWhetherItMayHaveTakenEffect() throws IOException {
     node.next(NOT_DONE);
     node.next(UNKNOWN);
-    start().expect("MULTI; INCR a; INCR b; EXEC;".repeat(2), "*; -TRYAGAIN *; -UNKNOWN *");
+    RawResp client = start();
+    client.expect("MULTI; INCR a; INCR b; EXEC", "*; -NOTDONE *");
+    client.expect("MULTI; INCR a; INCR b; EXEC", "*; -UNKNOWN *");
   }
 
   @Test
@@ -152,8 +156,9 @@ class RespTransactionTest extends TestPort {
     try (var _ = services.memory().requests().take("other", 30 * MIB);
         var _ = services.memory().requests().take("third", 12 * MIB)) {
       client.expect(
-          "MULTI; INCR a; SET a " + LARGE + "; EXEC; GET a",
-          "+OK; +QUEUED; -TRYAGAIN *request-memory*; -EXECABORT *; nil");
+          "MULTI; INCR a; SET a " + LARGE + "; EXEC",
+          "+OK; +QUEUED; -NOTDONE *request-memory*; -EXECABORT *");
+      client.expect("GET a", "nil");
     }
   }
 }

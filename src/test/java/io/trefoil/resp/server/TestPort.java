@@ -32,6 +32,8 @@ abstract class TestPort {
 
   static final int MIB = 1 << 20;
   static final String LARGE = "x".repeat(MIB);
+  static final String BEHIND = "-NOTDONE It waited behind a failed command.";
+  static final String CUT_OFF = "Trefoil cut off the pipeline; its first commands may have run. ";
   static final Outcome NOT_DONE = new Outcome.NotDone(new Outcome.Reason.TimedOut());
   static final Outcome UNKNOWN = new Outcome.Unknown(new Outcome.Reason.TimedOut());
 
@@ -68,6 +70,11 @@ abstract class TestPort {
         .map(Request::operation)
         .map(each -> each.getClass().getSimpleName() + " " + each.key())
         .collect(Collectors.joining(", "));
+  }
+
+  /// Returns when the connections have seen all that they were told.
+  void settle() {
+    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
   }
 
   static void await(Callable<Boolean> condition) {

@@ -43,10 +43,10 @@ class UnreadyNodeTest extends TestPort {
     start();
     pass(10 * LEAVE_SECONDS, ISOLATED);
     RawResp client = served(connect());
-    client.expect("PING", "-TRYAGAIN *");
+    client.expect("PING", "-NOTDONE *");
     pass(LEAVE_SECONDS - 1, ISOLATED);
     node.next(NOT_DONE);
-    client.expect("GET a", "-TRYAGAIN *");
+    client.expect("GET a", "-NOTDONE *");
 
     pass(1, ISOLATED);
 
@@ -72,7 +72,7 @@ class UnreadyNodeTest extends TestPort {
     client.send(RawResp.encode("PING") + "*2\r\n$4\r\nECHO\r\n$4\r\nha");
     assertEquals("+PONG", client.read());
 
-    pass(FORCED_LEAVE_SECONDS, ISOLATED);
+    pass(FORCED_LEAVE_SECONDS - 1, ISOLATED);
     client.send("lf\r\n");
 
     assertEquals(List.of("half", RawResp.CLOSED), client.read(2));
@@ -108,11 +108,10 @@ class UnreadyNodeTest extends TestPort {
   }
 
   @Test
-  void theRestOfAPipelineThatTakesTooLongIsRefused() throws IOException {
-    String refused = "-TRYAGAIN It is isolated. Nothing was done.";
-
+  void aPipelineThatTakesTooLongIsCutOff() throws IOException {
     assertEquals(
-        List.of("+OK", refused, refused, RawResp.CLOSED), slowPipeline(FORCED_LEAVE_SECONDS));
+        List.of("+OK", CUT_OFF + "It is isolated.", RawResp.CLOSED, RawResp.CLOSED),
+        slowPipeline(FORCED_LEAVE_SECONDS));
     assertEquals(1, node.requests().size());
   }
 
@@ -147,6 +146,6 @@ class UnreadyNodeTest extends TestPort {
     for (int i = 0; i < seconds; i++) {
       port.secondPassed();
     }
-    vertx.getEventLoopGroup().forEach(loop -> loop.submit(() -> {}).syncUninterruptibly());
+    settle();
   }
 }

@@ -142,7 +142,7 @@ class NodeVerticleTest {
               },
               summary ->
                   summary.message().startsWith("The cluster is overloaded")
-                      && summary.reason().contains("429 or TRYAGAIN at b"));
+                      && summary.reason().contains("429 or NOTDONE at b"));
     }
   }
 

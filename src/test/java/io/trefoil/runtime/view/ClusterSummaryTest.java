@@ -143,7 +143,7 @@ class ClusterSummaryTest {
             new Finding(
                 "critical",
                 "The cluster is overloaded; 60 % of the requests are refused.",
-                "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or TRYAGAIN at n1. n2 is short of CPU.",
+                "Of 5,000 requests in the last 6 seconds, 3,000 got 429 or NOTDONE at n1. n2 is short of CPU.",
                 "Lower the load, give n2 more CPU, or add nodes. Spread the clients over all members. Refused requests did nothing, so clients can send them again.")),
         summary(members, 5, 0).problems().subList(0, 1));
     assertEquals("Data is moving.", summary(members, 5, 0).problems().getLast().message());
@@ -158,7 +158,7 @@ class ClusterSummaryTest {
             loaded(3, 0, 9, 1, 0),
             loaded(4, 0, 5, 1, 0));
     assertEquals(
-        "Of 27 requests in the last 6 seconds, 24 got 429 or TRYAGAIN at 4 members, most at n3; 3 ended with a timeout, an unknown outcome or another failure at n2, n3 and n4.",
+        "Of 27 requests in the last 6 seconds, 24 got 429 or NOTDONE at 4 members, most at n3; 3 ended with a timeout, an unknown outcome or another failure at n2, n3 and n4.",
         summary(members, 0, 0).reason());
   }
 
