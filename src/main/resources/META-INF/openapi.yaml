@@ -107,6 +107,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
     put:
       operationId: putValue
       tags: [Keys and values]
@@ -154,6 +155,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
     get:
       operationId: getValue
       tags: [Keys and values]
@@ -238,6 +240,7 @@ paths:
         '422': {$ref: '#/components/responses/IdempotencyKeyReused'}
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/kv:
     get:
       operationId: listKeys
@@ -468,6 +471,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/kv:expire:
     post:
       operationId: expireValue
@@ -502,6 +506,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/kv:batch:
     post:
       operationId: runBatch
@@ -601,6 +606,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/kv:announce:
     post:
       operationId: announce
@@ -1149,7 +1155,8 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/MemberNeeded'}
-        '503': {$ref: '#/components/responses/StewardSilent'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/members/{name}:recommission:
     parameters:
       - $ref: '#/components/parameters/Name'
@@ -1175,7 +1182,8 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
-        '503': {$ref: '#/components/responses/StewardSilent'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/members/{name}:give-up:
     parameters:
       - $ref: '#/components/parameters/Name'
@@ -1195,7 +1203,8 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/MemberNeeded'}
-        '503': {$ref: '#/components/responses/StewardSilent'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/members/{name}:prepare-stop:
     parameters:
       - $ref: '#/components/parameters/Name'
@@ -1226,6 +1235,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '503': {$ref: '#/components/responses/NotSafeToStop'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/cluster/replication:
     post:
       operationId: setReplication
@@ -1242,7 +1252,8 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/ReplicationRefused'}
-        '503': {$ref: '#/components/responses/StewardSilent'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/open:
     post:
       operationId: openCluster
@@ -1260,7 +1271,8 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '409': {$ref: '#/components/responses/OpenRefused'}
-        '503': {$ref: '#/components/responses/StewardSilent'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/StewardSilent'}
   /v1/cluster/last-backup:
     post:
       operationId: recordBackup
@@ -1277,6 +1289,7 @@ paths:
         '429': {$ref: '#/components/responses/Overloaded'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/DiskFull'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/cluster/council:force:
     post:
       operationId: forceCouncil
@@ -1304,6 +1317,7 @@ paths:
         '404': {$ref: '#/components/responses/NoSuchMember'}
         '409': {$ref: '#/components/responses/CouncilNotLost'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '520': {$ref: '#/components/responses/OutcomeUnknown'}
   /v1/cluster/keys/{key}:
     parameters:
       - $ref: '#/components/parameters/Key'
@@ -1703,7 +1717,7 @@ components:
           example:
             type: urn:trefoil:problem:steward-silent
             title: The steward did not answer
-            status: 503
+            status: 520
             detail: >-
               The steward did not answer in time, so the change may still happen.
             outcome: unknown
@@ -1840,9 +1854,7 @@ components:
             detail: This node is overloaded, and could not begin the operation in time. Nothing was done.
             outcome: none
     Unavailable:
-      description: |
-        With `outcome` none and Retry-After: nothing was done, and it is safe to repeat the request. With
-        `outcome` unknown: the write may or may not have been done.
+      description: Nothing was done, and it is safe to repeat the request.
       headers:
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content:
@@ -1889,16 +1901,20 @@ components:
                 status: 503
                 detail: This node has no cluster map yet. Nothing was done.
                 outcome: none
-            outcome-unknown:
-              value:
-                type: urn:trefoil:problem:outcome-unknown
-                title: The outcome is unknown
-                status: 503
-                detail: >-
-                  Too few replicas are left: 2 cannot be reached. The write may or may not have been
-                  done.
-                outcome: unknown
-                missing: [node-2, node-3]
+    OutcomeUnknown:
+      description: The write may or may not have been done. Repeat it only with the same Idempotency-Key.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+          example:
+            type: urn:trefoil:problem:outcome-unknown
+            title: The outcome is unknown
+            status: 520
+            detail: >-
+              Too few replicas are left: 2 cannot be reached. The write may or may not have been
+              done.
+            outcome: unknown
+            missing: [node-2, node-3]
   schemas:
     Value:
       description: Any bytes, at most 1 MiB.

@@ -147,7 +147,7 @@ class JavaClientTest {
             .map(end -> addOne("java/session", "Idempotency-Key", "trefoil-session:" + end))
             .toList();
 
-    assertEquals(List.of(200, 200, 200, 503, 200, 400, 400, 400, 400), statuses);
+    assertEquals(List.of(200, 200, 200, 520, 200, 400, 400, 400, 400), statuses);
     assertEquals("3", store.get("java/session").orElseThrow().text());
   }
 

@@ -56,12 +56,12 @@ class OutcomesTest extends ApiTest {
   @ValueSource(strings = {"PUT", "POST", "DELETE"})
   void aWriteThatMayHaveBeenDoneIsUnknown(String method) {
     for (Reason reason : List.of(new Contended(), new Forgotten(), NotReady.NO_MAP)) {
-      assertProblem(ending(method, new Unknown(reason)), 503, "outcome-unknown", "unknown")
+      assertProblem(ending(method, new Unknown(reason)), 520, "outcome-unknown", "unknown")
           .header("Retry-After", nullValue())
           .body("detail", containsString("may or may not"))
           .body("missing", nullValue());
     }
-    assertProblem(ending(method, new Unknown(NO_QUORUM)), 503, "outcome-unknown", "unknown")
+    assertProblem(ending(method, new Unknown(NO_QUORUM)), 520, "outcome-unknown", "unknown")
         .body("missing.size()", equalTo(2));
   }
 
@@ -120,15 +120,15 @@ class OutcomesTest extends ApiTest {
   @Test
   void aFailureOfTheProgramIsUnknownForAWriteAndNothingForARead() {
     Outcome impossible = new Outcome.Inspected(List.of());
-    assertProblem(ending("PUT", impossible), 500, "internal-error", "unknown");
-    assertProblem(ending("DELETE", impossible), 500, "internal-error", "unknown");
+    assertProblem(ending("PUT", impossible), 520, "internal-error", "unknown");
+    assertProblem(ending("DELETE", impossible), 520, "internal-error", "unknown");
     assertProblem(ending("GET", impossible), 500, "internal-error", "none")
         .body("detail", containsString("log"));
   }
 
   @Test
   void aFailedReadOrWriteLeavesTheNextAlone() {
-    ending("PUT", new Unknown(NO_QUORUM)).statusCode(503);
+    ending("PUT", new Unknown(NO_QUORUM)).statusCode(520);
     put("k", "v");
     assertEquals("v", request().get("/v1/kv/k").asString());
   }

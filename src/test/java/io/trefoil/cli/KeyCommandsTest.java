@@ -249,7 +249,7 @@ class KeyCommandsTest {
     "413, value-too-large,     none,    2",
     "429, overloaded,          none,    3",
     "503, quorum-unavailable,  none,    3",
-    "503, outcome-unknown,     unknown, 4"
+    "520, outcome-unknown,     unknown, 4"
   })
   void aProblemIsShownAsItsMessageAndDecidesTheExitCode(
       int status, String name, String outcome, int exitCode) throws IOException {
@@ -295,7 +295,7 @@ class KeyCommandsTest {
   @Test
   void theNextNodeIsAskedUnlessTheWriteWasRefused() throws IOException {
     assertEquals(0, putAfter(Reply.problem(503, "quorum-unavailable", "none", "No quorum.")));
-    assertEquals(0, putAfter(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows.")));
+    assertEquals(0, putAfter(Reply.problem(520, "outcome-unknown", "unknown", "Nobody knows.")));
     // On a busy machine the first node may seem frozen.
     Reply refused = Reply.problem(412, "precondition-failed", "refused", "Another version.");
     await().until(() -> putAfter(refused) == 1);

@@ -210,7 +210,7 @@ class OperatorCommandsTest {
   @CsvSource({
     "404,no-such-member,refused,1",
     "409,member-needed,refused,1",
-    "503,steward-silent,unknown,4"
+    "520,steward-silent,unknown,4"
   })
   void aProblemIsAMessageAndItsExitCode(int status, String name, String outcome, int exit)
       throws IOException {

@@ -67,7 +67,7 @@ public class ProblemAnswers {
 
   /// The answer to a request that had this problem.
   public Uni<Response> of(Problem problem) {
-    var answer = Response.status(problem.kind().status());
+    var answer = Response.status(problem.status());
     addHeaders(problem, answer::header);
     return document(problem).map(json -> answer.entity(json.toBuffer().getBytes()).build());
   }
@@ -149,7 +149,7 @@ public class ProblemAnswers {
   }
 
   private static void send(HttpServerResponse response, Problem problem, List<String> missing) {
-    response.setStatusCode(problem.kind().status());
+    response.setStatusCode(problem.status());
     addHeaders(problem, response::putHeader);
     response.end(problem.json(missing).toBuffer());
   }
@@ -168,7 +168,7 @@ public class ProblemAnswers {
     if (problem.kind() == ProblemKind.UNAUTHENTICATED) {
       headers.accept(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
     }
-    if (problem.kind().isTemporary()) {
+    if (problem.kind().isTemporary() && problem.effect() != OperationEffect.UNKNOWN) {
       headers.accept(HttpHeaders.RETRY_AFTER, RETRY_SECONDS);
     }
   }

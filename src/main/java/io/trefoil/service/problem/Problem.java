@@ -25,6 +25,11 @@ public record Problem(
   /// The media type of problem JSON.
   public static final String MEDIA_TYPE = "application/problem+json";
 
+  /// The status of a request that may or may not have been done. By default, HTTP libraries repeat
+  /// requests after 503, and some also after 500, 502 and 504. None knows this one, and clients
+  /// treat it like any 5xx (RFC 9110, section 15).
+  public static final int UNKNOWN_STATUS = 520;
+
   /// A problem with only an explanation.
   public static Problem of(ProblemKind kind, String detail) {
     return new Problem(kind, kind.effect(), detail, List.of(), Optional.empty());
@@ -52,6 +57,13 @@ public record Problem(
     return new Problem(kind, known, detail, missing, current);
   }
 
+  /// The HTTP status.
+  public int status() {
+    return effect == OperationEffect.UNKNOWN && kind.status() >= 500
+        ? UNKNOWN_STATUS
+        : kind.status();
+  }
+
   /// Problem JSON.
   ///
   /// @param names those of the missing replicas
@@ -60,7 +72,7 @@ public record Problem(
         new JsonObject()
             .put("type", "urn:trefoil:problem:" + kind.label())
             .put("title", kind.title())
-            .put("status", kind.status())
+            .put("status", status())
             .put("detail", detail)
             .put("outcome", effect.label());
     current.map(Version::tag).ifPresent(tag -> json.put("version", tag));

@@ -23,7 +23,7 @@ public enum ProblemKind {
   QUORUM_UNAVAILABLE(503, OperationEffect.NONE, "Too few replicas answered"),
   TIMEOUT(503, OperationEffect.NONE, "The time for the request ended"),
   CONTENDED(503, OperationEffect.NONE, "The replicas did not agree in time"),
-  OUTCOME_UNKNOWN(503, OperationEffect.UNKNOWN, "The outcome is unknown"),
+  OUTCOME_UNKNOWN(Problem.UNKNOWN_STATUS, OperationEffect.UNKNOWN, "The outcome is unknown"),
   OVERLOADED(429, OperationEffect.NONE, "This node has too many operations under way"),
   DISK_FULL(507, OperationEffect.NONE, "Too few replicas have space for the value"),
   NOT_READY(503, OperationEffect.NONE, "This node is not ready"),
@@ -34,7 +34,7 @@ public enum ProblemKind {
   ALREADY_OPEN(409, OperationEffect.REFUSED, "The cluster does not wait for a restore"),
   COUNCIL_NOT_LOST(409, OperationEffect.REFUSED, "The council cannot be forced"),
   NOT_SAFE_TO_STOP(503, OperationEffect.NONE, "The member cannot be stopped now"),
-  STEWARD_SILENT(503, OperationEffect.UNKNOWN, "The steward did not answer"),
+  STEWARD_SILENT(Problem.UNKNOWN_STATUS, OperationEffect.UNKNOWN, "The steward did not answer"),
   SNAPSHOT_FAILED(503, OperationEffect.NONE, "The snapshot could not be taken"),
   SNAPSHOT_GONE(410, OperationEffect.REFUSED, "The snapshot no longer exists"),
   NO_SUCH_PATH(404, OperationEffect.NONE, "There is nothing at this path"),
@@ -53,7 +53,7 @@ public enum ProblemKind {
     this.title = title;
   }
 
-  /// The HTTP status.
+  /// The HTTP status, unless the [outcome is unknown][Problem#status].
   public int status() {
     return status;
   }

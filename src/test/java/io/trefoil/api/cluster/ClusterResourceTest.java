@@ -138,10 +138,11 @@ class ClusterResourceTest extends ApiTest {
     node.fail(ReplyFailure.TIMEOUT);
     assertProblem(request().get("/v1/cluster").then(), 503, "not-ready", "none");
     assertProblem(
-        request().post("/v1/cluster/members/node-b:decommission").then(),
-        503,
-        "not-ready",
-        "unknown");
+            request().post("/v1/cluster/members/node-b:decommission").then(),
+            520,
+            "not-ready",
+            "unknown")
+        .header("Retry-After", nullValue());
   }
 
   @Test

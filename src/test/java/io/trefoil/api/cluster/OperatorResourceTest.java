@@ -165,7 +165,7 @@ class OperatorResourceTest extends ApiTest {
   void withoutAStewardNobodyKnows() {
     node.next(SILENT);
     var answer = request().post("/v1/cluster/members/node-b:decommission").then();
-    assertProblem(answer, 503, "steward-silent", "unknown");
+    assertProblem(answer, 520, "steward-silent", "unknown");
   }
 
   @ParameterizedTest

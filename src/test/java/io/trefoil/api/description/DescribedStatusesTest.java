@@ -121,7 +121,9 @@ class DescribedStatusesTest extends ApiTest {
         };
     switch (operation.path()) {
       case "/v1/kv:batch", "/v1/kv:transaction" ->
-          request.body("{\"operations\":[{\"method\":\"GET\",\"key\":\"k\"}]}");
+          request.body(
+              "{\"operations\":[{\"method\":\"%s\",\"key\":\"k\"}]}"
+                  .formatted(status == 520 ? "DELETE" : "GET"));
       case "/v1/cluster:preview" -> request.body("{\"leave\":\"node-b\"}");
       case "/v1/cluster/replication" -> request.body("{\"replication\":5}");
       case "/v1/cluster/open" -> request.body("{}");
@@ -158,9 +160,13 @@ class DescribedStatusesTest extends ApiTest {
       case 503 -> {
         node.next(new NotDone(Reason.NotReady.NO_MAP));
         node.show(KeysView.failed(16, Reason.NotReady.NO_MAP));
-        node.fail(ReplyFailure.TIMEOUT);
+        node.fail(ReplyFailure.NO_HANDLERS);
       }
       case 507 -> node.next(new NotDone(new Reason.DiskFull(List.of(new NodeId(1)))));
+      case 520 -> {
+        node.next(new Outcome.Unknown(new Reason.TimedOut()));
+        node.fail(ReplyFailure.TIMEOUT);
+      }
       default -> {
         // The request as it is.
       }

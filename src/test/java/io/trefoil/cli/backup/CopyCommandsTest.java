@@ -72,7 +72,7 @@ class CopyCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "503, quorum-unavailable, none, 3",
-    "503, outcome-unknown, unknown, 4",
+    "520, outcome-unknown, unknown, 4",
     "413, value-too-large, none, 1"
   })
   void aRestoreStopsAtTheFirstFailureAndTheNextOneStartsOver(

@@ -154,7 +154,7 @@ class LoadCommandTest {
 
   @Test
   void whatMayHaveBeenDoneIsReportedAfterTheRetryTimeout() throws IOException {
-    store.next(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows."));
+    store.next(Reply.problem(520, "outcome-unknown", "unknown", "Nobody knows."));
     assertEquals(4, run(records(1), "--retry-timeout", "0"));
     assertTrue(captured.out().contains("1 unknown:\n  line 1 (key 0): Nobody knows.\n"));
     assertEquals(1, store.requests().size());
@@ -298,7 +298,7 @@ class LoadCommandTest {
 
   @Test
   void theKeysAcknowledgedAreWrittenDownAndCanBeVerifiedAlone() throws IOException {
-    store.next(Reply.problem(503, "outcome-unknown", "unknown", "Nobody knows."));
+    store.next(Reply.problem(520, "outcome-unknown", "unknown", "Nobody knows."));
     Path file = records(10);
     Path keys = folder.resolve("acknowledged");
     assertEquals(
