@@ -15,6 +15,10 @@ import java.util.Map;
 /// *share*. So a single client cannot use up the resource. A budget only refuses: it never blocks,
 /// and never takes anything back. Whoever holds memory while it waits for a client must therefore
 /// set a timeout.
+///
+/// Shares alone do not protect other clients, because one client's shares of all budgets add up to
+/// more than the memory pool lends. So the budgets of memory have a common *reserve*. It serves a
+/// small hold that would be refused, unless its client has most of what the budget has given out.
 public final class Budget {
 
   /// What memory is taken for, and how many eighths of a budget one client and all clients may fill
@@ -47,6 +51,9 @@ public final class Budget {
   private final boolean hasPurposes;
   private final Refusals refusals;
 
+  /// Null if there is none.
+  private final Budget reserve;
+
   /// How much each client holds, if it holds anything.
   @GuardedBy("this")
   private final Map<String, Long> held = new HashMap<>();
@@ -55,10 +62,16 @@ public final class Budget {
   private final Allowance allowance;
 
   private Budget(String name, String unit, Allowance allowance, boolean hasPurposes) {
+    this(unit, allowance, hasPurposes, new Refusals(name), null);
+  }
+
+  private Budget(
+      String unit, Allowance allowance, boolean hasPurposes, Refusals refusals, Budget reserve) {
+    this.reserve = reserve;
     this.unit = unit;
     this.allowance = allowance;
     this.hasPurposes = hasPurposes;
-    this.refusals = new Refusals(name);
+    this.refusals = refusals;
   }
 
   /// A budget for a number of things, such as connections. A client's share is half of what the
@@ -83,6 +96,17 @@ public final class Budget {
   /// @param name names the budget in error messages and metrics
   public static Budget ofBytes(String name, Allowance memory) {
     return new Budget(name, "bytes of " + name, memory, true);
+  }
+
+  /// A reserve for [#withReserve]. It is shared out like [a number of things][#ofCount], and its
+  /// refusals count for the budget that has asked.
+  static Budget ofReserve(Allowance memory) {
+    return new Budget("", memory, false, null, null);
+  }
+
+  /// The same budget with a reserve. This one must not be used any more.
+  synchronized Budget withReserve(Budget common) {
+    return new Budget(unit, allowance, hasPurposes, refusals, common);
   }
 
   /// Opens an empty hold, which can [grow][Hold#grow] later.
@@ -123,6 +147,13 @@ public final class Budget {
     @GuardedBy("Budget.this")
     private long size;
 
+    /// What it has of the reserve, beside its `size`; null unless it has needed that.
+    @GuardedBy("Budget.this")
+    private Hold spare;
+
+    @GuardedBy("Budget.this")
+    private long spareSize;
+
     @GuardedBy("Budget.this")
     private boolean isClosed;
 
@@ -136,7 +167,7 @@ public final class Budget {
     ///   then
     public void grow(long amount) {
       synchronized (Budget.this) {
-        long wanted = size + amount;
+        long wanted = size + spareSize + amount;
         if (!resize(wanted, amount, unlessSmall(wanted, Purpose.LARGE))) {
           throw refuse();
         }
@@ -163,7 +194,7 @@ public final class Budget {
     /// does not count as a refusal.
     boolean reserve(long bytes) {
       synchronized (Budget.this) {
-        return resize(bytes, bytes - size, Purpose.RESERVED);
+        return resize(bytes, bytes - size - spareSize, Purpose.RESERVED);
       }
     }
 
@@ -197,11 +228,27 @@ public final class Budget {
       }
       if (wanted <= size) {
         allowance.giveBack(size - wanted);
-      } else if (needed > room(purpose, isOnly) || !allowance.tryOverdraw(wanted - size)) {
-        return false;
+      } else if (wanted <= size + spareSize) {
+        return setSpare(wanted - size);
+      } else if (needed + spareSize > room(purpose, isOnly)
+          || !allowance.tryOverdraw(wanted - size)) {
+        return purpose == Purpose.SMALL && mayUseReserve() && setSpare(wanted - size);
       }
       set(wanted);
-      return true;
+      return spareSize == 0 || setSpare(0);
+    }
+
+    @GuardedBy("Budget.this")
+    private boolean mayUseReserve() {
+      return reserve != null && 2 * held.getOrDefault(client, 0L) <= used();
+    }
+
+    @GuardedBy("Budget.this")
+    private boolean setSpare(long bytes) {
+      spare = spare == null ? reserve.open(client) : spare;
+      boolean fits = spare.reserve(bytes);
+      spareSize = fits ? bytes : spareSize;
+      return fits;
     }
 
     /// @param isOnly whether the client has no other hold. Its only hold may exceed the share, or

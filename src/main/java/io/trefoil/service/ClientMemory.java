@@ -30,12 +30,15 @@ public record ClientMemory(
 
   /// The budgets within a pool.
   public static ClientMemory of(MemoryPool pool) {
+    Budget reserve = Budget.ofReserve(pool.open(MemoryUse.RESERVE));
     return new ClientMemory(
-        Budget.ofBytes("request-memory", pool.open(MemoryUse.REQUESTS)),
-        Budget.ofBytes("answer-memory", pool.open(MemoryUse.ANSWERS)),
-        Budget.ofBytes("unauthenticated-memory", pool.open(MemoryUse.UNAUTHENTICATED)),
+        Budget.ofBytes("request-memory", pool.open(MemoryUse.REQUESTS)).withReserve(reserve),
+        Budget.ofBytes("answer-memory", pool.open(MemoryUse.ANSWERS)).withReserve(reserve),
+        Budget.ofBytes("unauthenticated-memory", pool.open(MemoryUse.UNAUTHENTICATED))
+            .withReserve(reserve),
         Budget.ofBytes("subscription-memory", pool.open(MemoryUse.SUBSCRIPTIONS)),
-        Budget.ofEqualParts("connection-memory", pool.open(MemoryUse.CONNECTIONS)),
+        Budget.ofEqualParts("connection-memory", pool.open(MemoryUse.CONNECTIONS))
+            .withReserve(reserve),
         pool.open(MemoryUse.SCRIPTS));
   }
 

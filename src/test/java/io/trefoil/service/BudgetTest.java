@@ -10,9 +10,14 @@ import io.trefoil.core.memory.MemoryPool;
 import io.trefoil.core.memory.MemoryUse;
 import io.trefoil.core.memory.TestPools;
 import io.trefoil.service.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A budget of 8 MiB, so that each eighth is one MiB.
 class BudgetTest {
@@ -135,5 +140,47 @@ class BudgetTest {
     memory.admitAnswer("a", ClientMemory.SMALL_BYTES);
     assertThrows(
         ProblemException.class, () -> memory.admitAnswer("a", ClientMemory.SMALL_BYTES + 1));
+  }
+
+  /// The greedy client takes what it can of the budgets in a random order, under the names of its
+  /// token and its address, in large parts and then in small ones.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void whateverOneClientHoldsAnotherGetsConnectionsAndSmallRequests(int seed) {
+    MemoryPool pool = MemoryPool.within(192 * MIB);
+    ClientMemory memory = ClientMemory.of(pool);
+    List<Budget> small =
+        List.of(
+            memory.connections(), memory.requests(), memory.answers(), memory.unauthenticated());
+    List<Budget> all = new ArrayList<>(small);
+    all.add(memory.subscriptions());
+    Collections.shuffle(all, new Random(seed));
+    for (Budget each : all) {
+      for (int bytes : List.of(MIB, 11 << 10, 100)) {
+        exhaust(
+            each,
+            each == memory.connections() || each == memory.unauthenticated() ? "address" : "token",
+            bytes);
+      }
+    }
+    exhaust(memory.connections(), "token", 5 << 10);
+
+    List<Budget.Hold> holds = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      small.forEach(
+          each -> holds.add(each.take("other", each == memory.connections() ? 11 << 10 : 4 << 10)));
+    }
+    holds.forEach(Budget.Hold::close);
+    assertTrue(pool.used(MemoryUse.RESERVE) <= MIB, "the reserve is given back");
+  }
+
+  private static void exhaust(Budget budget, String client, int bytes) {
+    assertThrows(
+        ProblemException.class,
+        () -> {
+          while (true) {
+            var _ = budget.take(client, bytes);
+          }
+        });
   }
 }

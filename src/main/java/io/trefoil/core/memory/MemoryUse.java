@@ -25,6 +25,8 @@ public enum MemoryUse {
   // What this node's own clients send and wait for.
   /// Also the heads of their requests.
   CONNECTIONS(2, 88, 4),
+  /// Connections and small requests of other clients, while one client has taken all the rest.
+  RESERVE(2, 2, 0),
   UNAUTHENTICATED(1, 8, 8),
   REQUESTS(4, 36, 8),
   /// Also published messages on their way to subscribers.

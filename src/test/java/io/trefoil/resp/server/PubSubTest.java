@@ -101,7 +101,8 @@ class PubSubTest extends TestPort {
     others.count(answers.capacity());
 
     assertEquals(
-        1, services.broker().deliver(new Topic(Topic.Kind.CHANNEL, Bytes.of("c")), Bytes.of("m")));
+        1,
+        services.broker().deliver(new Topic(Topic.Kind.CHANNEL, Bytes.of("c")), Bytes.of(LARGE)));
     others.close();
     assertEquals(RawResp.CLOSED, subscriber.read());
   }
