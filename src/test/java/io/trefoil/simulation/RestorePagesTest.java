@@ -131,6 +131,29 @@ class RestorePagesTest {
     assertTrue(IntStream.range(0, 3).allMatch(n -> bulk.held(n, KEY).record().isPresent()));
   }
 
+  /// The next restore waits for a stable cluster, and then deletes the keys that a quorum has.
+  @Test
+  void afterAnAbandonedRestoreTheClusterIsStableOnlyWhenAQuorumHasAllItsKeys() {
+    start(WorldSettings.of(Seeds.any(), 3), Rule.ALL);
+    leaveAtHostOne(page(1, "abandoned", List.of(KEY)));
+    IntStream.range(0, 3).forEach(cluster::crash);
+    List.of(0, 2).forEach(host -> cluster.world.apply(new Fault.Restart(host)));
+    for (int second = 0; second < 30; second++) {
+      cluster.run(Duration.ofSeconds(1));
+      assertFalse(isStable());
+    }
+    assertEquals(REFUSED, bulk.ask(0, page(2, "", List.of())));
+
+    cluster.world.apply(new Fault.Restart(1));
+    cluster.await(BulkCluster.SOON, "stable", this::isStable);
+
+    assertFalse(isAbsentAt(0) || isAbsentAt(2));
+    bulk.change(Cluster.delete(KEY));
+    bulk.open();
+    cluster.run(Duration.ofSeconds(10));
+    assertEquals(Optional.empty(), bulk.read(1, KEY));
+  }
+
   @RuleTest(Rule.INGEST_UNDER_ONE_MAP)
   void aNodeThatMissedTheOpeningAddsNoKey(Set<Rule> rules) {
     start(WorldSettings.of(1, 3), rules);

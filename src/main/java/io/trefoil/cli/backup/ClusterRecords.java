@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the identity and the snapshots of a running cluster, and sends it the pages of a restore.
@@ -255,13 +256,17 @@ public final class ClusterRecords {
     return PageResult.REFUSED;
   }
 
-  /// Whether the replicas may differ now, but will become equal by themselves.
-  boolean isHealing() {
+  /// Why the replicas may differ; empty if all have been compared, and are equal.
+  Optional<String> inequality() {
     JsonNode view = done(client.send(HttpCall.get(CLUSTER).expecting())).json();
-    return !view.path("stable").asBoolean()
-        && view.path("members")
+    String away =
+        view.path("members")
             .valueStream()
-            .allMatch(each -> each.path("state").asText().equals("alive"));
+            .filter(each -> !each.path("state").asText().equals("alive"))
+            .map(each -> OneLine.of(each.path("name").asText()))
+            .collect(Collectors.joining(", "));
+    return Optional.of(away.isEmpty() ? "the cluster is not stable" : "the cluster lacks " + away)
+        .filter(_ -> !view.path("stable").asBoolean());
   }
 
   private static SavedRecord saved(JsonNode json) {

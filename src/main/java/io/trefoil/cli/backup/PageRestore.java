@@ -6,7 +6,9 @@ import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.LockKeys;
 import io.trefoil.cli.client.TimeLeft;
 import io.trefoil.cli.client.Workers;
+import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
+import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.Progress;
 import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;
@@ -60,30 +62,39 @@ final class PageRestore {
 
   /// A restore by pages, if the cluster is closed, empty and at rest.
   ///
-  /// If a closed cluster is not, this first waits until its replicas are equal. An earlier restore
-  /// may have left keys at a single voter, where the search for surplus keys would miss them.
+  /// If a closed cluster is not, this first waits until all its replicas are equal. An earlier
+  /// restore may have left keys at a single voter, where the search for surplus keys would miss
+  /// them. They would appear after the opening.
   ///
   /// @param patience how long to wait for that
+  /// @throws CommandFailedException if that time ends
   static Optional<PageRestore> into(
       ClusterRecords cluster, ClusterRecords.ClusterState state, Console console, Duration patience)
       throws InterruptedException {
-    if (state.phase() != RestoreState.Phase.CLOSED || state.version() < ClusterVersion.BULK) {
+    if (state.phase() != RestoreState.Phase.CLOSED) {
       return Optional.empty();
     }
     long end = System.nanoTime() + patience.toNanos();
     for (boolean isFirst = true; ; isFirst = false) {
-      boolean mayWait = cluster.isHealing() && System.nanoTime() - end < 0;
+      Optional<String> inequality = cluster.inequality();
       var pages = new PageRestore(cluster, cluster.state());
-      if (pages.isAlone()) {
+      if (state.version() >= ClusterVersion.BULK && pages.isAlone()) {
         return Optional.of(pages);
       }
-      if (!mayWait) {
+      if (inequality.isEmpty()) {
         console.message(
-            "the cluster has been written to or restarted, or lacks a node, so keys are written one by one");
+            "the cluster has been written to or restarted, so keys are written one by one");
         return Optional.empty();
       }
+      if (System.nanoTime() - end >= 0) {
+        throw new CommandFailedException(
+            ExitCode.NOT_DONE,
+            inequality.get()
+                + ", so a node may hold keys of an earlier restore that would appear after the opening."
+                + " Start or replace missing nodes, wait with 'trefoil await-stable', and run the command again. Nothing was written.");
+      }
       if (isFirst) {
-        console.message("waiting until the cluster is stable");
+        console.message("waiting, because " + inequality.get());
       }
       Thread.sleep(POLL_INTERVAL);
     }

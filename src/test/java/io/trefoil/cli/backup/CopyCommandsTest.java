@@ -252,10 +252,28 @@ class CopyCommandsTest {
     assertTrue(captured.out().contains("1 equal, 1 different"), captured.out());
   }
 
+  @Test
+  void aClosedClusterThatLacksANodeIsNeitherWrittenNorOpened() throws IOException {
+    ForeignBackup.write(folder, "small", "key");
+    String members =
+        """
+        "state": "closed", "stable": false,
+        "members": [{"name": "a", "state": "alive"}, {"name": "c", "state": "dead"}], "epoch""";
+    answer(store, "/v1/cluster", view(ID, 1).replace("\"epoch", members));
+
+    assertEquals(3, restore("--open", "--retry-timeout", "1"), captured.err());
+
+    assertTrue(captured.err().contains("the cluster lacks c, so"), captured.err());
+    assertFalse(store.values().containsKey("/v1/kv/key"));
+  }
+
   /// @param record what the snapshot has: a key, a media type and a value in Base64
   private void closeWith(String record) {
     String open = view(ID, 1);
-    answer(store, "/v1/cluster", open.replace("\"epoch", "\"state\": \"closed\", \"epoch"));
+    answer(
+        store,
+        "/v1/cluster",
+        open.replace("\"epoch", "\"state\": \"closed\", \"stable\": true, \"epoch"));
     answer(store, LISTING, "{\"keys\": [], \"next\": null}");
     answer(
         store,
