@@ -26,7 +26,7 @@ import org.jboss.logging.Logger;
 /// | `store/` | the database |
 /// | `damaged` | why the next start must repair the database; usually absent |
 /// | `repair/` | the damaged database, while it is being repaired |
-/// | `set-aside/` | what repairs could not copy, until other nodes are known to have the data |
+/// | `set-aside/` | what repairs could not copy, and the store as it was when others gave it up |
 /// | `spare` | nothing of value: space that the store gives up when the disk is full |
 /// | `native/` | RocksDB's library, copied once |
 ///
@@ -141,9 +141,15 @@ public final class DataDirectory implements AutoCloseable {
   ///
   /// @return its new place
   public Path setAside(Path database) throws IOException {
-    Path place = Folders.unusedIn(Files.createDirectories(setAsideFolder(), OwnerOnly.FOLDER));
+    Path place = placeAside();
     Folders.move(database, place);
     return place;
+  }
+
+  /// An unused name in the [#setAsideFolder], which is created if it is missing.
+  public Path placeAside() throws IOException {
+    Folders.syncParent(Files.createDirectories(setAsideFolder(), OwnerOnly.FOLDER));
+    return Folders.unusedIn(setAsideFolder());
   }
 
   /// The folder for the copy of RocksDB's library.

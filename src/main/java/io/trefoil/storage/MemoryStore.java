@@ -58,6 +58,9 @@ public final class MemoryStore implements Store {
           registers.remove(replica.partition(), key);
       case RegisterWrite.Page(var all) -> all.forEach(this::keep);
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
+      case RegisterWrite.SetAside _ -> {
+        // A node without a disk has no place for it.
+      }
       case RegisterWrite.ReplicasChanged(_, var erased) -> erased.forEach(registers::erase);
     }
   }

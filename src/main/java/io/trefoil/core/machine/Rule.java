@@ -182,6 +182,9 @@ public enum Rule {
   /// If both a returning voter and the forced partition have written a key without knowing of each
   /// other, the voter's losing value is kept under another key.
   KEEP_OTHER_VERSIONS,
+  /// A node sets its store aside before it erases a replica that the others have given up.
+  /// Otherwise it would destroy the only copy of the writes that they never got.
+  SET_ASIDE_WHEN_GIVEN_UP,
 
   /// A node whose disk is an earlier copy does not vote, and gets a new identity. Otherwise it
   /// would draw ballots twice, and bring deleted keys back.

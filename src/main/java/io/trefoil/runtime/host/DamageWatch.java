@@ -103,8 +103,8 @@ final class DamageWatch {
     if (isAnyForced()) {
       if (isFirstWait()) {
         LOG.warnf(
-            "%s is kept, because partitions were forced. It may have the only copy of some writes,"
-                + " so move it to another disk if you need its space.",
+            "%s is kept, because of a forced recovery. It may have the only copy of some writes: see"
+                + " 'trefoil recovery dump --help'. Move it to another disk if you need its space.",
             folder);
       }
     } else if (health.isStableIn(node.maps().epoch())) {
@@ -130,6 +130,7 @@ final class DamageWatch {
 
   private boolean isAnyForced() {
     return node.maps().summary().forced() > 0
+        || node.map().orElseThrow().forced() > 0
         || node.map().orElseThrow().replicaSets().stream().anyMatch(set -> set.forced() > 0);
   }
 

@@ -87,8 +87,8 @@ public final class ForcedRecoveryReporter implements NodeListener {
       partitions.increment(lost);
       LOG.warnf(
           "Forced recovery: since cluster map %d, %d partitions continue with the rest of their"
-              + " replicas. Writes that only the evicted nodes had are missing until these return"
-              + " with their disks.",
+              + " replicas. Writes that only the other nodes had are missing. An awaited node brings them"
+              + " back when it returns; one that was given up only sets its store aside.",
           now.epoch(), lost);
     }
   }

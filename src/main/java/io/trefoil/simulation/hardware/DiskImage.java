@@ -20,6 +20,7 @@ import io.trefoil.core.register.protocol.RegisterWrite;
 import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class DiskImage {
   private final NavigableMap<Integer, PartitionReplica> replicas = new TreeMap<>();
   private final NavigableMap<NodeId, MapWrite.Remembered> stores = new TreeMap<>();
   private final NavigableMap<Long, HeldKey> log = new TreeMap<>();
+  private final List<RegisterTable> setAside = new ArrayList<>();
   private GenesisVote genesisVote = GenesisVote.NONE;
   private CouncilVote councilVote = CouncilVote.NONE;
   private WriteCounter writes = new WriteCounter(0);
@@ -53,6 +55,7 @@ final class DiskImage {
     var other = new DiskImage(registers.copy());
     other.replicas.putAll(replicas);
     other.stores.putAll(stores);
+    other.setAside.addAll(setAside);
     other.genesisVote = genesisVote;
     other.councilVote = councilVote;
     other.writes = new WriteCounter(writes.counted());
@@ -89,6 +92,11 @@ final class DiskImage {
   /// The registers.
   RegisterTable registers() {
     return registers;
+  }
+
+  /// The copies of the registers that were set aside, the oldest first.
+  List<RegisterTable> setAside() {
+    return List.copyOf(setAside);
   }
 
   /// How many of its writes count.
@@ -147,6 +155,7 @@ final class DiskImage {
       }
       case RegisterWrite.Page(var all) -> all.forEach(this::write);
       case RegisterWrite.Unlisted(_, Key key) -> registers.unlist(key);
+      case RegisterWrite.SetAside _ -> setAside.add(registers.copy());
       case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
         erased.forEach(registers::erase);
         erased.forEach(replicas::remove);

@@ -167,6 +167,11 @@ public final class VirtualDisk {
     return unreadable.contains(partition);
   }
 
+  /// A key's register in each copy that was set aside, the oldest first.
+  public List<Register> setAside(int partition, Key key) {
+    return durable.setAside().stream().map(copy -> copy.get(partition, key)).toList();
+  }
+
   /// Adds a write, which [#sync] makes durable. An erased partition is readable again.
   public void write(Write write) {
     if (write instanceof Write.OfMap(MapWrite ofMap)) {

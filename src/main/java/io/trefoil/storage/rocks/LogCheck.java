@@ -1,5 +1,7 @@
 package io.trefoil.storage.rocks;
 
+import io.trefoil.files.AtomicFile;
+import io.trefoil.files.OwnerOnly;
 import io.trefoil.storage.rocks.LogFile.TornEnd;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksDBException;
@@ -20,10 +23,12 @@ import org.rocksdb.RocksDBException;
 /// The [SyncWatermark] tells them apart, but after a loss of power it may be behind by many
 /// seconds. So each entry ends with a *sync note*: the sequence number up to which the log was
 /// synced when the entry was written. A note behind a hole can prove that the hole is in
-/// acknowledged data. Record boundaries are unknown there, so a note is found by the random number
-/// on both its sides, which no client can know and put into a value.
+/// acknowledged data. Record boundaries are unknown there, so a note is found by the *salt* on both
+/// its sides: a random number, which no client can know and put into a value. The salt has a synced
+/// file of its own, because the hole may be in the first entry.
 final class LogCheck {
 
+  private static final String SALT_FILE = "salt";
   private static final int NOTE_BYTES = 3 * Long.BYTES;
 
   /// An entry begins with its first sequence number, and the count of its numbers.
@@ -33,10 +38,29 @@ final class LogCheck {
   private long whole;
   private long noted;
 
-  /// The random number of the last note before the torn end; 0 if there is none.
+  /// The salt of the last note before the torn end, or else that of the file; 0 without both.
   private long salt;
 
-  private LogCheck() {}
+  private LogCheck(long salt) {
+    this.salt = salt;
+  }
+
+  /// The salt of a database. If it has none, one is drawn and made durable.
+  static long keepSalt(Path folder) throws IOException {
+    long salt = saltOf(folder);
+    if (salt == 0) {
+      salt = new SecureRandom().nextLong() | 1;
+      Path file = Files.createDirectories(folder, OwnerOnly.FOLDER).resolve(SALT_FILE);
+      AtomicFile.write(file, ByteBuffer.allocate(Long.BYTES).putLong(salt).array());
+    }
+    return salt;
+  }
+
+  private static long saltOf(Path folder) throws IOException {
+    Path file = folder.resolve(SALT_FILE);
+    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    return bytes.length == Long.BYTES ? ByteBuffer.wrap(bytes).getLong() : 0;
+  }
 
   /// The bytes of a sync note.
   static byte[] note(long salt, long synced) {
@@ -46,8 +70,8 @@ final class LogCheck {
 
   /// @param logs the oldest first
   /// @throws RocksDBException if one is damaged in a way that a loss of power cannot cause
-  static LogCheck of(List<Path> logs) throws RocksDBException, IOException {
-    var check = new LogCheck();
+  static LogCheck of(Path folder, List<Path> logs) throws RocksDBException, IOException {
+    var check = new LogCheck(saltOf(folder));
     for (Path log : logs) {
       if (check.torn.isEmpty()) {
         LogFile.read(log, check::read).ifPresent(check.torn::add);

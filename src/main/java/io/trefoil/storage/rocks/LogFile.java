@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.jboss.logging.Logger;
 import org.rocksdb.RocksDBException;
 
 /// Reads one of RocksDB's logs, or its MANIFEST, and verifies the checksums.
@@ -24,6 +25,8 @@ import org.rocksdb.RocksDBException;
 /// ends in it, or if it has nothing but zeros in one of its sectors. Any other bad record is
 /// damage.
 final class LogFile {
+
+  private static final Logger LOG = Logger.getLogger(LogFile.class);
 
   static final int BLOCK_BYTES = 32 << 10;
 
@@ -61,6 +64,11 @@ final class LogFile {
     /// Cuts it off, durably.
     void drop() throws IOException {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        if (channel.size() > offset) {
+          LOG.warnf(
+              "The end of %s is cut off, because a crash or a loss of power has torn it: %d of %d bytes.",
+              file, channel.size() - offset, channel.size());
+        }
         channel.truncate(offset).force(true);
       }
     }

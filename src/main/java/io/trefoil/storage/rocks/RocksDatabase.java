@@ -1,5 +1,6 @@
 package io.trefoil.storage.rocks;
 
+import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.FileDescriptors;
 import io.trefoil.storage.StoreSettings;
@@ -9,7 +10,6 @@ import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -118,7 +119,7 @@ public final class RocksDatabase implements AutoCloseable {
   private static final int PART_DELETIONS = 64;
 
   /// The file that names the MANIFEST. A database exists as soon as this file does.
-  private static final String CURRENT = "CURRENT";
+  static final String CURRENT = "CURRENT";
 
   private static final String BACKGROUND_ERRORS = "rocksdb.background-errors";
   private static final String NEW_DELETIONS = "rocksdb.num-deletes-active-mem-table";
@@ -137,7 +138,9 @@ public final class RocksDatabase implements AutoCloseable {
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   private final SyncWatermark watermark;
-  private final long salt = new SecureRandom().nextLong();
+
+  /// For sync notes; 0 in a database that is only read.
+  private long salt;
 
   private RocksDatabase(
       RocksDB db,
@@ -160,24 +163,22 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException if it is damaged or holds less than was synced
   public static RocksDatabase open(DataDirectory directory, long memoryBytes)
       throws RocksDBException, IOException {
-    SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
-    dropTornEnds(directory.databaseFolder(), synced);
-    return open(directory.databaseFolder(), synced, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
+    return openToWrite(directory, RocksDB::open, MAX_OPEN_TIME, memoryBytes);
   }
 
-  /// Opens the database of a directory for reading. Nothing is changed: not even the log is
-  /// replayed.
+  /// Opens a database for reading. Nothing is changed: not even the log is replayed.
   ///
   /// @throws RocksDBException as [#open]
-  static RocksDatabase openReadOnly(DataDirectory directory) throws RocksDBException, IOException {
-    SyncWatermark synced = SyncWatermark.readOnly(directory.watermarkFile());
-    checkFiles(directory.databaseFolder(), synced);
+  static RocksDatabase openReadOnly(Path folder, Path watermark)
+      throws RocksDBException, IOException {
+    SyncWatermark synced = SyncWatermark.readOnly(watermark);
+    checkFiles(folder, synced);
     WALRecoveryMode mode =
-        checkLogs(directory.databaseFolder(), synced).isEmpty()
+        checkLogs(folder, synced).isEmpty()
             ? WALRecoveryMode.TolerateCorruptedTailRecords
             : WALRecoveryMode.PointInTimeRecovery;
     return open(
-        directory.databaseFolder(),
+        folder,
         synced,
         (options, path, families, handles) ->
             RocksDB.openReadOnly(options.setWalRecoveryMode(mode), path, families, handles));
@@ -225,9 +226,19 @@ public final class RocksDatabase implements AutoCloseable {
   /// @param limit when to give up
   public static RocksDatabase open(DataDirectory directory, Opener opener, Duration limit)
       throws RocksDBException, IOException {
+    return openToWrite(directory, opener, limit, StoreSettings.TOOL_BYTES);
+  }
+
+  private static RocksDatabase openToWrite(
+      DataDirectory directory, Opener opener, Duration limit, long memoryBytes)
+      throws RocksDBException, IOException {
+    Path folder = directory.databaseFolder();
     SyncWatermark synced = SyncWatermark.open(directory.watermarkFile());
-    dropTornEnds(directory.databaseFolder(), synced);
-    return open(directory.databaseFolder(), synced, opener, limit, StoreSettings.TOOL_BYTES);
+    dropTornEnds(folder, synced);
+    long salt = LogCheck.keepSalt(folder);
+    RocksDatabase database = open(folder, synced, opener, limit, memoryBytes);
+    database.salt = salt;
+    return database;
   }
 
   private static RocksDatabase open(Path folder, SyncWatermark synced, Opener opener)
@@ -335,7 +346,7 @@ public final class RocksDatabase implements AutoCloseable {
   /// @throws RocksDBException if a log is damaged, or a part that looks torn was synced
   private static List<TornEnd> checkLogs(Path folder, SyncWatermark watermark)
       throws RocksDBException, IOException {
-    LogCheck logs = LogCheck.of(files(folder, "[0-9]*.log"));
+    LogCheck logs = LogCheck.of(folder, files(folder, "[0-9]*.log"));
     long synced = Math.max(watermark.read(), logs.noted());
     if (!logs.torn().isEmpty() && logs.whole() < synced && !tablesReach(synced, folder)) {
       throw DamageMark.damage(
@@ -455,6 +466,15 @@ public final class RocksDatabase implements AutoCloseable {
     long written = db.getLatestSequenceNumber();
     db.syncWal();
     watermark.raise(written);
+  }
+
+  /// Makes a durable copy of the database in a new folder. The tables are hard links, so it takes
+  /// space only as the database replaces them.
+  void checkpoint(Path folder) throws RocksDBException, IOException {
+    try (Checkpoint checkpoint = Checkpoint.create(db)) {
+      checkpoint.createCheckpoint(folder.toString());
+    }
+    Folders.syncParent(folder);
   }
 
   /// Starts to free the space of recently deleted registers. Their deletions would otherwise stay

@@ -223,7 +223,7 @@ public final class RocksStore implements Store {
     diskSpaceGuard.check();
     try (WriteBatch batch = new WriteBatch()) {
       for (Write write : group) {
-        if (erases(write) || write instanceof Write.OfSnapshot(SnapshotWrite.Freeze _)) {
+        if (readsStore(write)) {
           log.flush(batch);
           database.write(batch, false);
           batch.clear();
@@ -258,11 +258,26 @@ public final class RocksStore implements Store {
     }
   }
 
-  /// Whether a write deletes whole partitions. Their rows in the index are found by reading the
-  /// registers, so all earlier writes must be in the database by then.
-  private static boolean erases(Write write) {
-    return write instanceof Write.OfRegister(RegisterWrite.ReplicasChanged(_, List<Integer> erased))
-        && !erased.isEmpty();
+  /// Whether all earlier writes must be in the database before this one. The rows of an erased
+  /// partition in the index are found by reading its registers.
+  private static boolean readsStore(Write write) {
+    return switch (write) {
+      case Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased)) -> !erased.isEmpty();
+      case Write.OfRegister(RegisterWrite.SetAside _), Write.OfSnapshot(SnapshotWrite.Freeze _) ->
+          true;
+      default -> false;
+    };
+  }
+
+  private void setCopyAside() throws RocksDBException, IOException {
+    Path place = directory.placeAside();
+    database.checkpoint(place);
+    hasSetAside = true;
+    LOG.errorf(
+        "The other nodes have given up replicas of this node, and continued without their last writes."
+            + " This node erases them, and keeps its old store in %s. To get the values out, run"
+            + " 'trefoil recovery dump %<s'.",
+        place.toAbsolutePath());
   }
 
   @Override
@@ -355,7 +370,7 @@ public final class RocksStore implements Store {
     directory.close();
   }
 
-  private void put(WriteBatch batch, Write write) throws RocksDBException {
+  private void put(WriteBatch batch, Write write) throws RocksDBException, IOException {
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> put(batch, change);
       case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> reader.freeze(part);
@@ -387,7 +402,7 @@ public final class RocksStore implements Store {
     }
   }
 
-  private void put(WriteBatch batch, RegisterWrite write) throws RocksDBException {
+  private void put(WriteBatch batch, RegisterWrite write) throws RocksDBException, IOException {
     switch (write) {
       case RegisterWrite.Changed(
               int partition,
@@ -415,6 +430,7 @@ public final class RocksStore implements Store {
         put(batch, replica);
       }
       case RegisterWrite.Unlisted(_, Key key) -> index.unlist(batch, key);
+      case RegisterWrite.SetAside _ -> setCopyAside();
       case RegisterWrite.ReplicasChanged(List<PartitionReplica> kept, List<Integer> erased) -> {
         for (int partition : erased) {
           reclaimer.count(index.erase(batch, partition, reader::decode), 0);

@@ -89,7 +89,8 @@ public final class StoreCheck {
       } catch (IOException failure) {
         throw new UnusableDirectoryException(path, "cannot be opened", failure);
       }
-      try (RocksDatabase database = RocksDatabase.openReadOnly(directory)) {
+      try (RocksDatabase database =
+          RocksDatabase.openReadOnly(directory.databaseFolder(), directory.watermarkFile())) {
         return new StoreCheck(database, codecs, progress).run(path, directory);
       } catch (RocksDBException | IOException failure) {
         throw new UnusableDirectoryException(path, "cannot be opened", failure);

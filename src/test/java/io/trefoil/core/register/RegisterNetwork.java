@@ -292,6 +292,7 @@ final class RegisterNetwork extends PulsedNetwork {
         }
         case RegisterWrite.Page(var all) -> all.forEach(this::written);
         case RegisterWrite.Unlisted(_, Key key) -> disk.unlist(key);
+        case RegisterWrite.SetAside _ -> {}
         case RegisterWrite.ReplicasChanged(var kept, var erased) -> {
           if (!erased.isEmpty()) {
             disk.erase(0);

@@ -81,7 +81,7 @@ final class Turmoil extends PulsedNetwork {
             new Disk(with(key, changed), replica);
         case RegisterWrite.Collected(PartitionReplica raised, Key key, _) ->
             new Disk(with(key, Register.EMPTY), Optional.of(raised));
-        case RegisterWrite.Unlisted _ -> this;
+        case RegisterWrite.Unlisted _, RegisterWrite.SetAside _ -> this;
         case RegisterWrite.Page _ ->
             throw new AssertionError("without a change log, all copies are merged");
         case RegisterWrite.ReplicasChanged(var kept, var erased) ->

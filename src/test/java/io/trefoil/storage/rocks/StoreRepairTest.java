@@ -397,7 +397,8 @@ class StoreRepairTest {
   private Path table(String family) throws Exception {
     List<LiveFileMetaData> tables = new ArrayList<>();
     try (DataDirectory directory = DataDirectory.existing(filled.path);
-        RocksDatabase database = RocksDatabase.openReadOnly(directory)) {
+        RocksDatabase database =
+            RocksDatabase.openReadOnly(directory.databaseFolder(), directory.watermarkFile())) {
       tables.addAll(database.db().getLiveFilesMetaData());
     }
     return tables.stream()

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Register;
+import io.trefoil.runtime.CapturedLog;
 import io.trefoil.runtime.host.WireStoreCodecs;
+import io.trefoil.simulation.Seeds;
 import io.trefoil.storage.FileDamage;
 import io.trefoil.storage.UnusableDirectoryException;
 import java.io.IOException;
@@ -18,13 +20,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -33,6 +38,7 @@ import org.rocksdb.WriteBatch;
 class TornLogTest {
 
   private static final int PAGE = 4_096;
+  private static final int SECTOR = 512;
   private static final int SYNCED = 20;
   private static final int BYTES = 1_000;
 
@@ -155,6 +161,83 @@ class TornLogTest {
     zero(log(), page(before, 2), page(before, 3));
 
     assertSetAside();
+  }
+
+  /// The log is new, and the watermark is from before its first write. A zeroed sector may then
+  /// cost only writes that no readable note calls synced: those in it, and the one before. That
+  /// happens only at the end of the log, where a torn write looks the same.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("slow")
+  void zerosInAnySectorOfALogAreNoticed(boolean isWatermarkBehind) throws Exception {
+    filled.reopen();
+    filled.close();
+    byte[] before = Files.readAllBytes(folder.resolve("synced"));
+    filled.reopen();
+    var random = new Random(Seeds.any());
+    int lastTwoFrom = 0;
+    for (int n = SYNCED; n < 3 * SYNCED; n++) {
+      lastTwoFrom = n == 3 * SYNCED - 2 ? logBytes() : lastTwoFrom;
+      filled.put(n, n + 1, SECTOR + random.nextInt(BYTES));
+      filled.store.sync();
+    }
+    filled.close();
+    if (isWatermarkBehind) {
+      Files.write(folder.resolve("synced"), before);
+    }
+    byte[] whole = Files.readAllBytes(log());
+    assertTrue(whole.length > LogFile.BLOCK_BYTES);
+
+    for (int at = 0; at < (isWatermarkBehind ? lastTwoFrom - SECTOR : whole.length); at += SECTOR) {
+      Files.write(log(), whole);
+      zero(log(), at, at + SECTOR);
+      if (!Arrays.equals(whole, Files.readAllBytes(log()))) {
+        assertThrows(UnusableDirectoryException.class, this::check, "zeros at " + at);
+      }
+    }
+    Files.write(log(), whole);
+    zero(log(), 0, SECTOR);
+    assertSetAside();
+  }
+
+  /// The flush of the registers has begun a new log. The older one still has the other rows.
+  @Test
+  void aHoleInAnOlderLogIsDamageAlthoughTheTablesHaveLaterWrites() throws Exception {
+    filled.withFiles(
+        database -> {
+          write(database, true);
+          try (WriteBatch batch = new WriteBatch();
+              var options = new FlushOptions()) {
+            batch.put(RegisterKey.of(0, FilledStore.key(0)), new byte[1]);
+            database.write(batch, true);
+            database.db().flush(options, database.registers());
+          }
+        });
+    Path older = FileDamage.files(folder, ".log").getFirst();
+    zero(older, PAGE, 2 * PAGE);
+    byte[] damaged = Files.readAllBytes(older);
+
+    filled.reopen();
+
+    assertNotEquals(identity, filled.store.recovered().id());
+    Path kept = filled.store.setAside().orElseThrow().resolve("1");
+    assertArrayEquals(damaged, Files.readAllBytes(kept.resolve(older.getFileName())));
+  }
+
+  @Test
+  void aCutIsLoggedWithItsSize() throws IOException {
+    int synced = logBytes();
+    filled.put(SYNCED, SYNCED + 1, 20_000);
+    filled.close();
+    int all = logBytes();
+    zero(log(), page(synced, 1), page(synced, 2));
+
+    try (var log = new CapturedLog(LogFile.class)) {
+      assertKept();
+      assertTrue(
+          log.lines.toString().contains("%d of %d bytes".formatted(all - synced, all)),
+          log.lines::toString);
+    }
   }
 
   @Test

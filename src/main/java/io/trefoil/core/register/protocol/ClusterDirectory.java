@@ -40,6 +40,11 @@ public interface ClusterDirectory {
     return false;
   }
 
+  /// The epoch in which an operator last forced the council; 0 for never.
+  default long councilForced() {
+    return 0;
+  }
+
   /// The voters of a partition; empty while the node has no map, or if there is no such partition.
   Optional<ReplicaSet> replicaSet(int partition);
 

@@ -57,6 +57,9 @@ public sealed interface RegisterWrite {
   /// chosen. The tombstone itself stays.
   record Unlisted(int partition, Key key) implements RegisterWrite {}
 
+  /// Keeps a copy of all registers as they are now, outside the store, for the operator.
+  record SetAside() implements RegisterWrite {}
+
   /// Creates, updates or erases replicas of whole partitions.
   ///
   /// @param kept the new metadata of the replicas that are created or updated

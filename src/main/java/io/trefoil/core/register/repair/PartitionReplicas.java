@@ -123,6 +123,9 @@ public final class PartitionReplicas {
   /// The erasure of a stale replica is issued before any request of the new epoch is handled, so no
   /// vote can rest on the stale data.
   public void adopt(RegisterTurn turn) {
+    if (replicaTable.hasGivenUpReplica()) {
+      store.write(new RegisterWrite.SetAside(), _ -> {}, turn);
+    }
     RegisterWrite.ReplicasChanged change = replicaTable.adopt();
     for (int partition : change.erased()) {
       store.erase(partition);
