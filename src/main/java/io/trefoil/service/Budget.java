@@ -137,7 +137,22 @@ public final class Budget {
 
   /// Whether a client may hold more of what could also wait in its socket.
   public synchronized boolean hasRoomAhead(String client) {
-    return new Hold(client).room(Purpose.AHEAD, false) > 0;
+    return room(client, Purpose.AHEAD, false) > 0;
+  }
+
+  /// @param isOnly whether the client has no other hold. Its only hold may exceed the share, or
+  ///   else a node with small limits would refuse a large request even when idle
+  @GuardedBy("this")
+  private long room(String client, Purpose purpose, boolean isOnly) {
+    long own = held.getOrDefault(client, 0L);
+    long used = used();
+    if (hasPurposes) {
+      long capacity = capacity();
+      long share = capacity * (purpose.ofClient + (isOnly ? 1 : 0)) / 8;
+      return Math.min(share - own, capacity * purpose.ofAll / 8 - used);
+    }
+    long left = allowance.ceiling() - used;
+    return isOnly ? left : (left + own) / 2 - own;
   }
 
   /// The part of the budget that one request or connection holds. It must be closed.
@@ -201,7 +216,7 @@ public final class Budget {
     /// How many more bytes its client can [reserve][#reserve].
     long reservable() {
       synchronized (Budget.this) {
-        return Math.max(0, room(Purpose.RESERVED, false));
+        return Math.max(0, room(client, Purpose.RESERVED, false));
       }
     }
 
@@ -230,7 +245,7 @@ public final class Budget {
         allowance.giveBack(size - wanted);
       } else if (wanted <= size + spareSize) {
         return setSpare(wanted - size);
-      } else if (needed + spareSize > room(purpose, isOnly)
+      } else if (needed + spareSize > room(client, purpose, isOnly)
           || !allowance.tryOverdraw(wanted - size)) {
         return purpose == Purpose.SMALL && mayUseReserve() && setSpare(wanted - size);
       }
@@ -249,21 +264,6 @@ public final class Budget {
       boolean fits = spare.reserve(bytes);
       spareSize = fits ? bytes : spareSize;
       return fits;
-    }
-
-    /// @param isOnly whether the client has no other hold. Its only hold may exceed the share, or
-    ///   else a node with small limits would refuse a large request even when idle
-    @GuardedBy("Budget.this")
-    private long room(Purpose purpose, boolean isOnly) {
-      long own = held.getOrDefault(client, 0L);
-      long used = used();
-      if (hasPurposes) {
-        long capacity = capacity();
-        long share = capacity * (purpose.ofClient + (isOnly ? 1 : 0)) / 8;
-        return Math.min(share - own, capacity * purpose.ofAll / 8 - used);
-      }
-      long left = allowance.ceiling() - used;
-      return isOnly ? left : (left + own) / 2 - own;
     }
 
     @GuardedBy("Budget.this")
