@@ -184,7 +184,7 @@ public final class EndpointOptions {
   }
 
   private String onThisMachine() {
-    Optional<ClusterFile> local = ClusterFile.read(ClusterFile.defaultLink(System.getenv()));
+    Optional<ClusterFile> local = ClusterFile.ofDefault();
     hasGuessedEndpoint = local.isEmpty();
     return local.map(ClusterFile::endpoints).orElse(hasTls() ? DEFAULT_WITH_TLS : DEFAULT);
   }

@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a running `trefoil local` tells other commands, in a file in its folder. The file counts
 /// only while it is locked. The lock ends with the process, so a file that is left over is
@@ -31,12 +33,40 @@ public record ClusterFile(String endpoints, int port, String secret) {
 
   static final String NAME = "running.json";
 
+  /// The folder of a cluster, unless the user names another one.
+  static final String USUAL_FOLDER = "trefoil-data";
+
   /// Where the link to the default cluster is.
   public static Path defaultLink(Map<String, String> environment) {
     String given = environment.getOrDefault("XDG_STATE_HOME", "");
     String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
     Path state = given.isEmpty() ? Path.of(home, ".local", "state") : Path.of(given);
     return state.resolve("trefoil", "local");
+  }
+
+  /// The default cluster, for a command that names none; empty if it does not run.
+  ///
+  /// @param here the working folder
+  /// @throws CommandFailedException if another cluster runs there, which the user may mean
+  public static Optional<ClusterFile> ofDefault(Path link, Path here) {
+    Optional<ClusterFile> usual = read(link);
+    Stream<Path> around = Stream.iterate(here, Objects::nonNull, Path::getParent);
+    Optional<ClusterFile> near =
+        Stream.concat(Stream.of(here.resolve(USUAL_FOLDER)), around)
+            .flatMap(folder -> read(folder).stream())
+            .findFirst();
+    if (usual.isPresent() && near.isPresent() && !usual.equals(near)) {
+      throw new CommandFailedException(
+          ExitCode.USAGE,
+          "two local clusters run: this folder's at %s, and the default one at %s. Name one with --endpoint, or for 'trefoil local' with --data"
+              .formatted(near.get().endpoints(), usual.get().endpoints()));
+    }
+    return usual;
+  }
+
+  /// The default cluster for this process.
+  public static Optional<ClusterFile> ofDefault() {
+    return ofDefault(defaultLink(System.getenv()), Path.of("").toAbsolutePath());
   }
 
   /// The cluster that runs in a folder; empty if there is none, or if it is another user's.

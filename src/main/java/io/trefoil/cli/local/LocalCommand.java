@@ -55,7 +55,7 @@ public final class LocalCommand extends ResultCommand {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "trefoil-data",
+      defaultValue = ClusterFile.USUAL_FOLDER,
       description =
           "The folder for data and logs. Default: ${DEFAULT-VALUE} in the current folder.")
   private Path data;

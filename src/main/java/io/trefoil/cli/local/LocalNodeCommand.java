@@ -32,8 +32,9 @@ abstract class LocalNodeCommand extends ResultCommand {
       throw new CommandFailedException(
           ExitCode.USAGE, "options must stand after '" + command.name() + "'");
     }
-    Path folder = data == null ? ClusterFile.defaultLink(System.getenv()) : data;
-    ClusterFile cluster = ClusterFile.read(folder).orElseThrow(this::noCluster);
+    ClusterFile cluster =
+        (data == null ? ClusterFile.ofDefault() : ClusterFile.read(data))
+            .orElseThrow(this::noCluster);
     String message = ControlPort.send(cluster, action, name);
     printResult(document().put("name", name).put("detail", message), message);
     if (data == null) {

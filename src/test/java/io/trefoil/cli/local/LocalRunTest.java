@@ -183,6 +183,21 @@ class LocalRunTest {
   }
 
   @Test
+  void inTheFolderOfASecondClusterACommandMustNameItsCluster() {
+    LocalPlan first = ready(folder);
+    LocalPlan second = ready(state.resolve("project/trefoil-data"));
+    for (Path here : List.of(state.resolve("project"), second.folder().resolve("node-1"))) {
+      var refusal =
+          assertThrows(CommandFailedException.class, () -> ClusterFile.ofDefault(link(), here));
+      assertTrue(refusal.getMessage().contains(second.endpoints()), refusal.getMessage());
+    }
+    for (Path here : List.of(folder, state)) {
+      assertEquals(
+          first.endpoints(), ClusterFile.ofDefault(link(), here).orElseThrow().endpoints());
+    }
+  }
+
+  @Test
   void aClusterRunsWithoutAStateFolder() throws IOException {
     Files.createFile(link().getParent());
     ready(folder);
