@@ -152,7 +152,7 @@ class OperatorCallsTest {
       assertEquals(CommandResult.DONE, cluster.get(b.prepareStop("c", TIMEOUT_MILLIS)));
       CommandResult second = answerToStop(cluster, b, "a");
       assertEquals(Kind.REFUSED, second.kind());
-      assertTrue(second.reason().contains("c is away"), second.reason());
+      assertTrue(second.reason().contains("c is about to stop"), second.reason());
 
       cluster.announceDeparture("c");
       await()

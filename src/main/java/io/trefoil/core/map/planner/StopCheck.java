@@ -38,7 +38,7 @@ final class StopCheck {
   /// would.
   ///
   /// @param leaver the member to be stopped; the message does not name it
-  Optional<String> missing(NodeId leaver) {
+  Optional<String> missing(NodeId leaver, LivenessSnapshot snapshot) {
     int partitions = 0;
     for (int partition = 0; partition < map.replicaSets().size(); partition++) {
       var set = map.replicaSet(partition);
@@ -55,7 +55,9 @@ final class StopCheck {
       map.council().stream().filter(n -> !staying.contains(n)).forEach(away::add);
     }
     away.remove(leaver);
-    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts) + causes());
+    return parts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(String.join(", ", parts) + causes(snapshot));
   }
 
   /// The partitions that take new values only as long as a member runs, as a message with the names
@@ -130,9 +132,11 @@ final class StopCheck {
     }
   }
 
-  private String causes() {
+  private String causes(LivenessSnapshot snapshot) {
     var names = new ArrayList<String>();
-    away.forEach(node -> names.add(name(node) + " is away"));
+    away.forEach(
+        node ->
+            names.add(name(node) + (snapshot.isAlive(node) ? " is about to stop" : " is away")));
     incomplete.forEach(node -> names.add(name(node) + " has replicas to complete"));
     return names.isEmpty() ? "" : "; " + String.join(", ", names);
   }

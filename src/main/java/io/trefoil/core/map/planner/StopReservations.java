@@ -62,7 +62,7 @@ public final class StopReservations {
     var check = new StopCheck(map, reports, staying);
     var missing =
         check
-            .missing(leaver)
+            .missing(leaver, snapshot)
             .or(() -> check.missingSpace(leaver, snapshot))
             .or(() -> check.starting(leaver, snapshot));
     if (missing.isEmpty() && !question.isDryRun()) {

@@ -52,7 +52,7 @@ final class StopReservationsTest {
     begin();
     assertEquals(Optional.empty(), ask(2, "node-1", true));
     assertEquals(Optional.empty(), ask(3, "node-2"));
-    assertTrue(ask(2, "node-1", true).orElseThrow().endsWith("node-2 is away"));
+    assertTrue(ask(2, "node-1", true).orElseThrow().endsWith("node-2 is about to stop"));
   }
 
   @Test
@@ -74,7 +74,7 @@ final class StopReservationsTest {
     assertEquals(Optional.empty(), ask(2, "node-1"));
     assertEquals(
         "8 partitions would be left without a quorum of complete replicas, the council would be left"
-            + " without a majority; node-1 is away",
+            + " without a majority; node-1 is about to stop",
         ask(3, "node-2").orElseThrow());
     assertEquals(Optional.empty(), ask(3, "node-1"));
   }
