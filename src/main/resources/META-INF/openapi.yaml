@@ -733,6 +733,7 @@ paths:
                 secondsSinceForced: null
                 damaged: []
                 damagedAt: []
+                setAsideAt: []
                 outdated: []
                 awaited: []
                 silent: []
@@ -740,6 +741,7 @@ paths:
                 far: []
                 blocked: []
                 cloned: false
+                informed: true
                 soleSeed: false
                 decommissioned: []
                 lastBackup: {finished: '2026-11-23T02:00:00.250Z', secondsAgo: 600}
@@ -1066,6 +1068,7 @@ paths:
                     address: null
                     prefix: null
                 last: 1795399100000007
+                since: '2026-11-23T01:58:20Z'
                 missing: []
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -1195,6 +1198,7 @@ paths:
       description: |
         For a dead member whose disk is lost. Partitions that wait for it go on with the replicas that are
         left. Writes that only lost disks had are gone. Refused if the member is not dead.
+        It may only be cut off, so first ask the other nodes, and stop it for good.
       responses:
         '204':
           description: Nothing waits for the member any more.
@@ -1299,7 +1303,8 @@ paths:
         The last resort when a majority of the council is permanently lost. Map changes that only the lost
         members had accepted are lost, and so are writes that only they had. The request is refused
         while that majority answers, and unless it names all lost members of the council. It waits until
-        they have been silent for 10 s. Do this once, at one node that reaches all remaining
+        they have been silent for 10 s. The asked node may be the one that is cut off, so first ask the other
+        nodes, and stop the named ones for good. Do this once, at one node that reaches all remaining
         members. Every node logs, announces and counts it, and the cluster map records it.
       requestBody: {$ref: '#/components/requestBodies/GiveUp'}
       responses:
@@ -2094,8 +2099,8 @@ components:
       description: The cluster as one node sees it.
       type: object
       required: [summary, name, id, epoch, version, versionHeldBy, state, replaces, stable, council, steward,
-        replication, outage, waitingFor, forcedEpoch, secondsSinceForced, damaged, damagedAt, outdated, awaited, silent, starting, far,
-        blocked, cloned, soleSeed, decommissioned, lastBackup, busiest, partitions, members, activities]
+        replication, outage, waitingFor, forcedEpoch, secondsSinceForced, damaged, damagedAt, setAsideAt, outdated, awaited, silent, starting, far,
+        blocked, cloned, informed, soleSeed, decommissioned, lastBackup, busiest, partitions, members, activities]
       properties:
         summary:
           description: The state in words, for people. The texts may change; the levels do not.
@@ -2151,7 +2156,7 @@ components:
               description: Names of those members under which a node runs without their data.
               type: array
               items: {type: string}
-            commands: {type: array, items: {type: string}, description: 'What ends the wait now, if their disks are lost.'}
+            commands: {type: array, items: {type: string}, description: 'What ends the wait now, at the price of data. First ask the other nodes, and stop the named ones for good.'}
             message: {type: string, description: 'What waits and for how long, and what can be lost.'}
         waitingFor:
           description: Names of the members that unavailable partitions wait for.
@@ -2174,6 +2179,13 @@ components:
           description: Names of the members that have reported damaged replicas.
           type: array
           items: {type: string}
+        setAsideAt:
+          description: Names of the members that have reported a store that they keep aside. `trefoil recovery dump` reads it.
+          type: array
+          items: {type: string}
+        informed:
+          description: False while the answering node has just started, and cannot judge the cluster. It reports no outage and no sizes then.
+          type: boolean
         soleSeed: {type: boolean, description: Whether the answering node has only one seed.}
         decommissioned:
           description: Names of the nodes that have left the map after a decommission. They stay out until they are recommissioned.
@@ -2357,12 +2369,13 @@ components:
     Timeline:
       description: What has happened lately.
       type: object
-      required: [events, last, missing]
+      required: [events, last, missing, since]
       properties:
         events:
           description: The oldest first.
           type: array
           items: {$ref: '#/components/schemas/TimelineEvent'}
+        since: {type: string, format: date-time, description: When the answering node started. Earlier events may be missing.}
         last: {type: integer, format: int64, description: The value of `after` for the next request.}
         missing:
           description: Names of the members whose latest events are not known.

@@ -22,7 +22,6 @@ import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.NodeCall.Reply;
 import io.trefoil.runtime.report.ClusterReports;
 import io.trefoil.runtime.view.ClusterView;
-import io.trefoil.runtime.view.ClusterViewBuilder;
 import io.trefoil.runtime.view.KeyView;
 import io.trefoil.runtime.view.KeysView;
 import io.trefoil.runtime.view.PreviewView;
@@ -141,11 +140,11 @@ public final class CallHandler {
   private void tellRingViewers(List<PartitionCondition> reported) {
     var waiting = List.copyOf(ringViewers);
     ringViewers.clear();
+    RingView known = node.map().map(this::ringOf).orElse(RingView.NONE);
     RingView view =
-        node.map()
-            .map(this::ringOf)
-            .orElse(RingView.NONE)
-            .withHealth(reported, node.membership()::isReachable);
+        reports.newView().isInformed()
+            ? known.withHealth(reported, node.membership()::isReachable)
+            : known.withHealth(List.of(), _ -> true);
     waiting.forEach(viewer -> viewer.accept(view));
   }
 
@@ -207,7 +206,7 @@ public final class CallHandler {
 
   private ClusterView cluster(Optional<Event.Surveyed> surveyed) {
     return reports
-        .addTo(new ClusterViewBuilder(node.map(), node.membership().members()))
+        .newView()
         .council(node.maps().summary(), node.maps().steward(), nodeUsages(surveyed))
         .outdated(surveyed.map(Event.Surveyed::outdated).orElse(List.of()))
         .soleSeed(settings.growth() != Growth.FREE)

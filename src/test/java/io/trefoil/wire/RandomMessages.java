@@ -157,6 +157,7 @@ public final class RandomMessages {
             new BlockedPeer(values.node(), IpProtocol.TCP),
             new BlockedPeer(values.node(), IpProtocol.UDP)),
         true,
+        true,
         values.maybe(() -> values.size(0)),
         Optional.of(
             new NodeTraffic(

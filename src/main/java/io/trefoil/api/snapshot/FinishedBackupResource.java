@@ -44,6 +44,7 @@ public class FinishedBackupResource {
     return service
         .executeHidden(Callers.of(http), Request.of(put))
         .invoke(outcome -> OutcomeProblems.definite(outcome, true))
+        .invoke(() -> node.noteBackup(Callers.of(http).publicName()))
         .map(_ -> Response.noContent().build());
   }
 }

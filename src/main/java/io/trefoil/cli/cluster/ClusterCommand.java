@@ -59,6 +59,12 @@ public final class ClusterCommand extends ResultCommand {
               name ->
                   console.message(
                       "the latest events of " + JsonTable.text(name) + " are not known"));
+      if (view.has("since")) {
+        console.message(
+            "events before this node's start at "
+                + JsonTable.text(view.get("since"))
+                + " may be missing");
+      }
     } else {
       ClusterText.lines(view, nodes::addedTo).forEach(console::print);
     }

@@ -33,6 +33,7 @@ final class ClusterText {
           "partitions",
           "waitingFor",
           "damaged",
+          "setAsideAt",
           "outdated",
           "awaited");
 

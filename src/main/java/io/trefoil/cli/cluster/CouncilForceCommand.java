@@ -19,20 +19,20 @@ import picocli.CommandLine.Option;
     name = "force",
     header = "Continue without the council's majority: the last resort.",
     description =
-        "Use this only if a majority of the council is permanently lost. It is refused while that"
+        "Use this only if a majority of the council is permanently lost. The node that you ask may be the one that is cut off,"
+            + " so first ask the other nodes, on their own machines, and stop the named nodes for good. It is refused while that"
             + " majority answers, and unless --give-up names all its lost members. It waits until they have been silent for 10 s.",
-    footer = {
-      "  trefoil council force --give-up node-2,node-3        # only prints a warning",
-      "  trefoil council force --give-up node-2,node-3 --yes  # does it"
-    })
+    footer = {"  trefoil council force --give-up node-2,node-3   # explains the risk first"})
 public final class CouncilForceCommand extends ResultCommand {
 
   private static final List<String> WARNING =
       List.of(
-          "this makes one node continue with a cluster map that no other member has accepted.",
+          "first ask the other nodes, on their own machines: this one may be the one that is cut off.",
+          "If one of them serves keys, repair the network instead. Else stop the named nodes for good.",
+          "This makes one node continue with a cluster map that no other member has accepted.",
           "Map changes that only the members given up had accepted are lost. Where they were",
           "the majority of a partition's replicas, writes that only they had are lost.",
-          "They must never run as a second cluster: stop them permanently before you do this.",
+          "If they still run, they go on as a second cluster, and all its writes are given up too.",
           "Do this once, for the whole cluster, at one node that reaches all remaining members.",
           "A node that is cut off has an old map: keys that have moved since would be lost.");
 
@@ -58,7 +58,8 @@ public final class CouncilForceCommand extends ResultCommand {
     WARNING.forEach(console::message);
     console.message("members to give up: " + String.join(", ", givenUp));
     if (!yes) {
-      throw new CommandFailedException(ExitCode.USAGE, "nothing was done; add --yes to do it");
+      throw new CommandFailedException(
+          ExitCode.USAGE, "nothing was done; after these steps, add --yes to do it");
     }
     JsonNode view =
         nodes

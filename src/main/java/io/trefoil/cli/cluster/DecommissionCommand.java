@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  trefoil decommission node-4",
       "  trefoil decommission node-4 --watch     # wait until it holds no more data",
-      "  trefoil decommission node-4 node-5 --lost   # they are dead, and their disks are lost"
+      "  trefoil decommission node-4 node-5 --lost   # after stopping them for good"
     })
 public final class DecommissionCommand extends ResultCommand {
 
@@ -53,7 +53,8 @@ public final class DecommissionCommand extends ResultCommand {
   @Option(
       names = "--lost",
       description =
-          "The member is dead and its disk is lost. Partitions that wait for it go on with the"
+          "The member is dead and its disk is lost. It may only be cut off, so first ask the other nodes, and stop it for good."
+              + " Partitions that wait for it go on with the"
               + " replicas that are left; writes that only lost disks had are gone. An empty node that runs under its name is not affected.")
   private boolean lost;
 

@@ -44,8 +44,9 @@ final class ClusterChronicle {
         Severity.INFO,
         "The cluster is stable: all replicas are complete and on the right members."),
     MOVING(Severity.INFO, "Data is moving between the members."),
-    LACKING(Severity.WARNING, "Some keys lack a replica; all keys are available."),
-    UNAVAILABLE(Severity.ERROR, "Some keys are unavailable: most of their replicas are away.");
+    LACKING(Severity.WARNING, "Some keys lack a replica."),
+    UNAVAILABLE(
+        Severity.ERROR, "Keys are unavailable at this node: it reaches too few of their replicas.");
 
     final Severity severity;
     final String message;
@@ -151,10 +152,12 @@ final class ClusterChronicle {
         .filter(this::isWorthNoting)
         .ifPresent(
             phase -> {
+              boolean endsOutage = told.equals(Optional.of(Phase.UNAVAILABLE));
+              String message = (endsOutage ? "All keys are available again. " : "") + phase.message;
               told = Optional.of(phase);
               timeline.accept(
                   new TimelineEntry(
-                      millis.getAsLong(), "stability", phase.severity, phase.message, Map.of()));
+                      millis.getAsLong(), "stability", phase.severity, message, Map.of()));
             });
   }
 

@@ -36,11 +36,13 @@ import io.trefoil.transport.PeerStreams;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -52,6 +54,7 @@ public final class ClusterReports implements NodeListener {
 
   private final Node node;
   private final IntSupplier tokens;
+  private final BooleanSupplier hasSetAside;
   private final ReportExchange exchange;
   private final PathChecker paths;
   private final BlockedPeerReporter blockedPeers;
@@ -76,6 +79,7 @@ public final class ClusterReports implements NodeListener {
   ///
   /// @param meters the node's metrics
   /// @param tokens gives the fingerprint of the node's token file
+  /// @param hasSetAside tells whether the node keeps a store aside
   /// @param memoryBytes the total of the node's memory plan
   public ClusterReports(
       Node node,
@@ -84,9 +88,11 @@ public final class ClusterReports implements NodeListener {
       MeterRegistry meters,
       TrafficMeter traffic,
       IntSupplier tokens,
+      BooleanSupplier hasSetAside,
       long memoryBytes) {
     this.node = node;
     this.tokens = tokens;
+    this.hasSetAside = hasSetAside;
     paths = new PathChecker(node.id(), network, streams, new SecureRandom());
     blockedPeers = new BlockedPeerReporter(meters, node.membership()::claimOf);
     meter =
@@ -165,7 +171,10 @@ public final class ClusterReports implements NodeListener {
     progress.observe(stability.partitions(), isAnyAway, lacksMembers, nanos);
     progress.observe(node.maps().joins(), nanos);
     common.tick();
-    common.observe(stability);
+    // Without a lease, what this node knows of the replicas is outdated, except that it lacks them.
+    if (node.mayVote() || stability.partitions().unavailable() > 0) {
+      common.observe(stability);
+    }
     own.clockCompared(node.clock().skewMillis(), node.clock().errorMillis());
     own.tick(node.membership().self().metadata().isFull(), stability.partitions().moving() > 0);
   }
@@ -188,6 +197,11 @@ public final class ClusterReports implements NodeListener {
     own.bulkOperation(operation);
   }
 
+  /// Notes that a client of this node has finished a backup of all keys.
+  public void backupFinished(String by) {
+    own.backupFinished(by);
+  }
+
   /// Asks the members for their reports, if that is due. Runs `then` as soon as there is a fresh
   /// report of each live member, which is at once while somebody keeps looking. It waits for three
   /// seconds at most.
@@ -201,11 +215,12 @@ public final class ClusterReports implements NodeListener {
     answerIfGathered();
   }
 
-  /// Adds to a view what is known now.
-  public ClusterViewBuilder addTo(ClusterViewBuilder view) {
+  /// Begins a view with what is known now.
+  public ClusterViewBuilder newView() {
     Now now = now();
     progress.observe(node.maps().joins(), now.nanos());
-    return view.reports(
+    return new ClusterViewBuilder(node.map(), node.membership().members())
+        .reports(
             exchange::releaseOf,
             peer -> exchange.clockOffsetOf(peer, now),
             progress.activities(now.nanos()))
@@ -214,9 +229,10 @@ public final class ClusterReports implements NodeListener {
             member -> exchange.isSilent(member, now))
         .blocked(member -> exchange.blockedAt(member, now))
         .damaged(member -> exchange.isDamaged(member, now))
+        .setAside(member -> exchange.hasSetAside(member, now))
         .tokens(member -> exchange.tokensOf(member, now))
         .busiest(trafficView().busiest())
-        .confirmed(node.maps().isConfirmed())
+        .started(Duration.ofNanos(now.nanos()), node.maps().isConfirmed())
         .sinceForced(forcedNanos.map(nanos -> Duration.ofNanos(now.nanos() - nanos)))
         .cloned(node.maps().isDuplicate());
   }
@@ -252,7 +268,8 @@ public final class ClusterReports implements NodeListener {
                         .map(line -> TimelineView.Line.of(line.id(), line.node(), line.entry()))
                         .toList(),
                     all.last(),
-                    missing())));
+                    missing(),
+                    Instant.ofEpochMilli(millis() - now().nanos() / 1_000_000).toString())));
   }
 
   /// An update is due once a second, and after a member has changed its state.
@@ -267,6 +284,7 @@ public final class ClusterReports implements NodeListener {
       List<BlockedPeer> blocked = paths.blocked();
       exchange.setOwnBlocked(blocked);
       exchange.setOwnDamaged(!node.registers().damaged().isEmpty());
+      exchange.setOwnSetAside(hasSetAside.getAsBoolean());
       exchange.setOwnTokens(tokens.getAsInt());
       blockedPeers.update(blocked);
     }

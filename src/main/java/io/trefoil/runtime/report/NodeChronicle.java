@@ -37,7 +37,9 @@ final class NodeChronicle {
 
   private enum Trouble {
     ISOLATED(
-        Severity.ERROR, " is cut off: too few of its peers answer.", " reaches its peers again."),
+        Severity.ERROR,
+        " reaches too few of its peers: they are down, or it is cut off.",
+        " reaches its peers again."),
     LEASE(
         Severity.WARNING,
         " has lost its lease and does not serve its replicas: most of the council does not answer it.",
@@ -136,6 +138,13 @@ final class NodeChronicle {
       lastBulk = Optional.of(entry);
       timeline.accept(entry);
     }
+  }
+
+  void backupFinished(String by) {
+    String message = "A backup of all keys has finished.";
+    var fields = Map.of("by", by, "outcome", "done");
+    timeline.accept(
+        new TimelineEntry(millis.getAsLong(), "backup", Severity.INFO, message, fields));
   }
 
   /// Follows the clock. An offset that slow packets can explain is no trouble.

@@ -69,6 +69,7 @@ final class ReportExchange {
   private Map<NodeId, Source> sources = new HashMap<>();
   private List<BlockedPeer> ownBlocked = List.of();
   private boolean isOwnDamaged;
+  private boolean hasOwnSetAside;
   private Optional<Integer> ownTokens = Optional.empty();
   private long roundNanos = Long.MIN_VALUE / 2;
   private long roundInterval;
@@ -83,6 +84,7 @@ final class ReportExchange {
     Optional<NodeTraffic> traffic = Optional.empty();
     List<BlockedPeer> blocked = List.of();
     boolean isDamaged;
+    boolean hasSetAside;
     Optional<Integer> tokens = Optional.empty();
 
     /// Since when this node has been asking, round after round, without an answer.
@@ -151,6 +153,11 @@ final class ReportExchange {
   /// Sets whether this node reports damaged replicas.
   void setOwnDamaged(boolean isDamaged) {
     isOwnDamaged = isDamaged;
+  }
+
+  /// Sets whether this node reports a store that it keeps aside.
+  void setOwnSetAside(boolean hasSetAside) {
+    hasOwnSetAside = hasSetAside;
   }
 
   /// Sets the fingerprint of this node's token file.
@@ -243,6 +250,13 @@ final class ReportExchange {
   /// Whether another member has lately reported damaged replicas.
   boolean isDamaged(NodeId member, Now now) {
     return lately(member, now).filter(source -> source.isDamaged).isPresent();
+  }
+
+  /// Whether a member has lately reported a store that it keeps aside.
+  boolean hasSetAside(NodeId member, Now now) {
+    return member.equals(self)
+        ? hasOwnSetAside
+        : lately(member, now).filter(source -> source.hasSetAside).isPresent();
   }
 
   /// The fingerprint of a member's token file, if it has told it lately.
@@ -372,6 +386,7 @@ final class ReportExchange {
             ownLoad.apply(now.nanos()),
             ownBlocked.stream().limit(BlockedPeer.MAX_REPORTED).toList(),
             isOwnDamaged,
+            hasOwnSetAside,
             ownTokens,
             until > Math.max(0, wanted.from()) ? Optional.of(ownTraffic.get()) : Optional.empty()));
   }
@@ -388,6 +403,7 @@ final class ReportExchange {
     source.load = Optional.of(report.load());
     source.blocked = report.blocked();
     source.isDamaged = report.isDamaged();
+    source.hasSetAside = report.hasSetAside();
     source.tokens = report.tokens();
     source.traffic = report.traffic().or(() -> source.traffic);
     source.release = Optional.of(report.release());

@@ -16,9 +16,10 @@ public final class ProgramName {
   private static final Pattern COMMAND =
       Pattern.compile("(?m)(^ *|'|&& |\\| )trefoil(?= [a-z]| --help)");
 
-  /// A quoted command, or one part of it between `&&`. The group is what follows the program.
+  /// A quoted command, or one part of it between `&&`. The group is what follows the program. A
+  /// dump reads a folder, and takes no arguments that name a cluster.
   private static final Pattern QUOTED_COMMAND =
-      Pattern.compile("(?<='|&& )(?:[^ ']*/)?trefoil( [a-z][^']*?)(?='| &&)");
+      Pattern.compile("(?<='|&& )(?:[^ ']*/)?trefoil(?! recovery dump)( [a-z][^']*?)(?='| &&)");
 
   private ProgramName() {}
 

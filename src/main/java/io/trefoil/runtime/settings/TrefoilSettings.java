@@ -375,7 +375,7 @@ public interface TrefoilSettings {
 
     /// With `survivor`, how long most nodes that store a partition must be dead before the rest
     /// continues without them. If they return before, nothing is lost. The wait lasts for
-    /// `eviction-delay` at least, and `trefoil decommission NAME --lost` ends it.
+    /// `eviction-delay` at least, and giving the nodes up ends it.
     @Bounds(min = "0s", max = "24h")
     @WithDefault("10m")
     Duration survivorAfter();

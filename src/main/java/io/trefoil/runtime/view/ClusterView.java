@@ -39,6 +39,7 @@ import java.util.function.Predicate;
 /// @param damaged the partitions whose replica on the asked node is damaged, so that it does not
 ///   serve them
 /// @param damagedAt the names of the members that have reported damaged replicas
+/// @param setAsideAt the names of the members that have reported a store that they keep aside
 /// @param outdated the names of the members that came back with an earlier copy of their disk, and
 ///   do not vote
 /// @param awaited the names of the members that forced partitions went on without. What only their
@@ -49,6 +50,8 @@ import java.util.function.Predicate;
 /// @param far the names of the live members that are deprioritized because of a slow link
 /// @param blocked the paths between live members that do not work, as their senders have reported
 /// @param cloned whether the answering process was refused as a clone; the rest is outdated then
+/// @param informed false while the answering node has just started, and cannot judge the cluster
+///   yet; it reports no outage and no sizes then
 /// @param soleSeed whether the answering node has only one seed
 /// @param decommissioned the names of the nodes that have left the map after a decommission
 /// @param lastBackup empty while the answering node could not read it
@@ -75,6 +78,7 @@ public record ClusterView(
     Optional<Long> secondsSinceForced,
     List<Integer> damaged,
     List<String> damagedAt,
+    List<String> setAsideAt,
     List<String> outdated,
     List<String> awaited,
     List<String> silent,
@@ -82,6 +86,7 @@ public record ClusterView(
     List<String> far,
     List<BlockedPath> blocked,
     boolean cloned,
+    boolean informed,
     boolean soleSeed,
     List<String> decommissioned,
     Optional<LastBackup> lastBackup,

@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 /// council reported.
 public final class ClusterViewBuilder {
 
+  /// After this time, a node takes the members that it has not heard from to be away.
+  private static final Duration DISCOVERY = Duration.ofSeconds(15);
+
   private final Optional<ClusterMap> map;
   private final Map<NodeId, Claim> claims = new TreeMap<>();
   private ReplicationHealth health = ReplicationHealth.NONE;
@@ -49,12 +52,14 @@ public final class ClusterViewBuilder {
   private Predicate<NodeId> isSilent = _ -> false;
   private Function<NodeId, List<BlockedPeer>> blockedAt = _ -> List.of();
   private Predicate<NodeId> isDamaged = _ -> false;
+  private Predicate<NodeId> hasSetAside = _ -> false;
   private ClusterView.Busiest busiest = ClusterView.Busiest.NONE;
   private Function<NodeId, Optional<Integer>> tokens = _ -> Optional.empty();
   private boolean isClone;
   private boolean hasSoleSeed;
   private Optional<ClusterView.LastBackup> lastBackup = Optional.empty();
   private boolean isConfirmed = true;
+  private Duration uptime = DISCOVERY;
   private Optional<Duration> sinceForced = Optional.empty();
   private List<Activity> moves = List.of();
 
@@ -130,6 +135,12 @@ public final class ClusterViewBuilder {
     return this;
   }
 
+  /// Adds which members have reported a store that they keep aside.
+  public ClusterViewBuilder setAside(Predicate<NodeId> hasSetAside) {
+    this.hasSetAside = hasSetAside;
+    return this;
+  }
+
   /// Adds the fingerprints of the token files that members have reported.
   public ClusterViewBuilder tokens(Function<NodeId, Optional<Integer>> fingerprints) {
     tokens = fingerprints;
@@ -148,10 +159,20 @@ public final class ClusterViewBuilder {
     return this;
   }
 
-  /// Says whether the council has confirmed the answering process.
-  public ClusterViewBuilder confirmed(boolean value) {
-    isConfirmed = value;
+  /// Says for how long the answering process has run, and whether the council has confirmed it.
+  public ClusterViewBuilder started(Duration uptime, boolean isConfirmed) {
+    this.uptime = uptime;
+    this.isConfirmed = isConfirmed;
     return this;
+  }
+
+  /// Whether the answering process has heard enough since its start to judge the cluster.
+  public boolean isInformed() {
+    return uptime.compareTo(DISCOVERY) >= 0
+        || isConfirmed
+            && map.stream()
+                .flatMap(known -> known.members().stream())
+                .allMatch(member -> member.status().isGone() || claims.containsKey(member.id()));
   }
 
   /// Adds how long ago the answering process saw a partition continue without its majority.
@@ -183,7 +204,9 @@ public final class ClusterViewBuilder {
     List<String> strangers =
         names(claim -> isAlive(claim.subject()) && mapMember(claim.subject()).isEmpty());
     var seen = new OutageForecast.Observations(this::isAlive, awayFor, strangers, isConfirmed);
-    var forecast = map.map(known -> new OutageForecast(known, policy, seen));
+    boolean isInformed = isInformed();
+    var forecast =
+        map.filter(_ -> isInformed).map(known -> new OutageForecast(known, policy, seen));
     List<String> starting =
         names(claim -> claim.isStarting() && mapMember(claim.subject()).isPresent());
     return new ClusterView(
@@ -194,11 +217,15 @@ public final class ClusterViewBuilder {
         map.map(this::versionHolders).orElse(List.of()),
         map.map(known -> known.restoreState().phase()),
         map.flatMap(known -> known.restoreState().replacesText()),
-        map.map(known -> health.isStableIn(known.epoch()) && starting.isEmpty()).orElse(false),
+        isInformed
+            && starting.isEmpty()
+            && map.filter(known -> health.isStableIn(known.epoch())).isPresent(),
         map.map(ClusterMap::replication).orElse(0),
         map.map(ClusterMap::council).orElse(List.of()),
         steward,
-        PartitionCounts.of(map, health, this::isAlive),
+        isInformed
+            ? PartitionCounts.of(map, health, this::isAlive)
+            : PartitionCounts.of(map, ReplicationHealth.NONE, _ -> true),
         forecast.map(OutageForecast::waitingFor).orElse(List.of()),
         forecast.flatMap(OutageForecast::outage),
         map.map(ClusterMap::forced).orElse(0L),
@@ -209,6 +236,7 @@ public final class ClusterViewBuilder {
                 claim.subject().equals(self)
                     ? !damaged.isEmpty()
                     : isDamaged.test(claim.subject())),
+        names(claim -> hasSetAside.test(claim.subject())),
         outdated.stream().map(this::nameOf).sorted().toList(),
         map.map(this::awaited).orElse(List.of()),
         names(claim -> isSilent.test(claim.subject())),
@@ -216,6 +244,7 @@ public final class ClusterViewBuilder {
         names(claim -> isAlive(claim.subject()) && claim.metadata().responsiveness().isFar()),
         blockedPaths(),
         isClone,
+        isInformed,
         hasSoleSeed,
         map.stream()
             .flatMap(known -> known.decommissioned().stream())
@@ -300,7 +329,9 @@ public final class ClusterViewBuilder {
     map.ifPresent(known -> known.members().forEach(member -> all.add(member.id())));
     Map<NodeId, Integer> replicas = replicaCounts();
     Map<NodeId, NodeUsage> usages = new HashMap<>();
-    nodeUsages.forEach(nodeUsage -> usages.put(nodeUsage.node(), nodeUsage));
+    if (isInformed()) {
+      nodeUsages.forEach(nodeUsage -> usages.put(nodeUsage.node(), nodeUsage));
+    }
     return all.stream()
         .map(
             id ->

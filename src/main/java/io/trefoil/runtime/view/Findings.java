@@ -45,6 +45,14 @@ final class Findings {
           "A living member has its name and identity.",
           "Stop this process, and ask another node.");
 
+  /// To such a node, the members that it has not heard from yet look like an outage.
+  private static final Finding UNINFORMED =
+      new Finding(
+          "warning",
+          "This node is starting; it does not know the state of the cluster yet.",
+          "It has not heard from all members yet, or the council has not confirmed it.",
+          "Ask again in a few seconds, or ask another node.");
+
   private static final Finding CLOSED =
       new Finding(
           "critical",
@@ -80,6 +88,9 @@ final class Findings {
     if (view.cloned()) {
       return List.of(CLONED);
     }
+    if (!view.informed() && view.id().isPresent()) {
+      return List.of(UNINFORMED);
+    }
     boolean isOutage = unavailable().isPresent();
     List<Finding> ofMembers =
         Stream.of(away().filter(_ -> !isOutage), awaited(), outdated(), damaged(), tooFew())
@@ -95,6 +106,7 @@ final class Findings {
     forced(FORCED_IS_SHOWN)
         .filter(found -> all.stream().noneMatch(each -> each.message().equals(found.message())))
         .ifPresent(all::add);
+    setAside().ifPresent(all::add);
     onlyTwo("zone", Member::zone).or(() -> onlyTwo("machine", Member::machine)).ifPresent(all::add);
     soleSeed().ifPresent(all::add);
     differentTokens().ifPresent(all::add);
@@ -163,7 +175,7 @@ final class Findings {
     }
     List<String> emptied = view.outage().map(Outage::emptied).orElse(List.of());
     List<String> away = view.waitingFor().stream().filter(name -> !emptied.contains(name)).toList();
-    return (away.isEmpty() ? "" : "; " + are(away) + " away")
+    return (away.isEmpty() ? "" : " at this node; " + are(away) + " away")
         + (emptied.isEmpty() ? "" : "; " + are(emptied) + " running with an empty data directory")
         + ".";
   }
@@ -183,8 +195,15 @@ final class Findings {
             : "If the data directories still exist, as on volumes that were not mounted, start the members with them.";
     return outage.commands().isEmpty()
         ? back
-        : "%s Then nothing is lost. Only if their disks are lost for good, run '%s'."
-            .formatted(back, outage.commands().getFirst());
+        : back + " Then nothing is lost. " + lastResort(outage.commands().getFirst());
+  }
+
+  /// One node cannot tell lost members from members that it is cut off from, and that go on
+  /// writing. So no command that gives members up is named without these steps.
+  private static String lastResort(String command) {
+    return "This node may be the one that is cut off, so first ask the other nodes, on their own machines."
+        + " Only if none of them serves these keys and the disks are lost, stop the named nodes for good, and then run '%s'."
+            .formatted(command);
   }
 
   private Optional<Finding> full() {
@@ -272,8 +291,21 @@ final class Findings {
         : warning(
             are(view.awaited()) + " missing after a forced recovery",
             "Some partitions continued without most of their replicas, so their latest writes may be missing.",
-            "Start these members with their old disks to get the writes back. If the disks are lost, run 'trefoil decommission %s --lost'."
-                .formatted(String.join(" ", view.awaited())));
+            "Start these members with their old disks to get the writes back. "
+                + lastResort(
+                    "trefoil decommission " + String.join(" ", view.awaited()) + " --lost"));
+  }
+
+  private Optional<Finding> setAside() {
+    List<String> names = view.setAsideAt();
+    return names.isEmpty()
+        ? Optional.empty()
+        : warning(
+            are(names) + " keeping a store aside",
+            "A node sets its store aside when it was given up, or after damage. The store may have the only copy of some writes.",
+            "To get the values out, run 'trefoil recovery dump DATA_DIR/set-aside/N' on the machine of %s, for each folder N there."
+                    .formatted(MemberNames.of(names))
+                + " When you need them no more, remove set-aside and restart the node.");
   }
 
   private Optional<Finding> forced(Duration within) {
@@ -311,13 +343,22 @@ final class Findings {
 
   private Optional<Finding> tooFew() {
     int count = members.size();
+    List<String> coming =
+        view.members().stream()
+            .filter(member -> member.stateLabel().equals("alive") && !members.contains(member))
+            .map(Member::name)
+            .filter(name -> !view.decommissioned().contains(name))
+            .toList();
     return count >= view.replication()
         ? Optional.empty()
         : warning(
             "Each key has at most %d of %d replicas".formatted(count, view.replication()),
             "The cluster has fewer members than its replication factor, and waits for more.",
-            startOrAdd()
-                + " until the cluster has %d members.".formatted(view.replication())
+            (count + coming.size() >= view.replication()
+                    ? "Wait for the join of %s, and check the log there if it does not begin."
+                        .formatted(MemberNames.of(coming))
+                    : startOrAdd()
+                        + " until the cluster has %d members.".formatted(view.replication()))
                 + (count > 1 ? " Until then, do not stop a node." : "")
                 + (view.soleSeed() && count == 1 ? " " + Readiness.SOLE_SEED : ""));
   }

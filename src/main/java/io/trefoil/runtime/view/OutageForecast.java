@@ -124,7 +124,7 @@ final class OutageForecast {
 
   private Outage withoutCouncil() {
     List<MapMember> lost = missingOf(Stream.concat(Stream.of(map.council()), votersThatWait()));
-    String command = "trefoil council force --give-up " + String.join(",", names(lost)) + " --yes";
+    String command = "trefoil council force --give-up " + String.join(",", names(lost));
     String end = ", because no majority of the council answers." + RISK + withoutReplica();
     return outage(1, lost, Optional.empty(), List.of(command), end);
   }

@@ -10,12 +10,13 @@ import java.util.Optional;
 /// @param events the oldest first
 /// @param last the highest id that this node has assigned
 /// @param missing the names of the members whose latest events are not known
-public record TimelineView(List<Line> events, long last, List<String> missing) {
+/// @param since when this node started, in ISO 8601; it knows only some of the earlier events
+public record TimelineView(List<Line> events, long last, List<String> missing, String since) {
 
   /// The same timeline without the clients and prefixes that a viewer may not know.
   public TimelineView seenBy(Viewer viewer) {
     return new TimelineView(
-        events.stream().map(line -> line.seenBy(viewer)).toList(), last, missing);
+        events.stream().map(line -> line.seenBy(viewer)).toList(), last, missing, since);
   }
 
   /// One event. The components from `member` on are empty where they do not apply.

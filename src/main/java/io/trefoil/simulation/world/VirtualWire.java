@@ -90,6 +90,7 @@ public final class VirtualWire {
     fields.put("MapMember.machine", new NewerField(14, false));
     fields.put("Report.machine", new NewerField(14, true));
     fields.put("NodeReport.tokens", new NewerField(14, true));
+    fields.put("NodeReport.set_aside", new NewerField(14, true));
     fields.put("Accept.if_at_most", new NewerField(14, false));
     fields.put("CopyPage.is_idle", new NewerField(14, true));
     String bulk =

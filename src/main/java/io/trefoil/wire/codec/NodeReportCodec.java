@@ -77,6 +77,7 @@ public final class NodeReportCodec {
     report.traffic().map(TrafficCodec::encode).ifPresent(wire::setTraffic);
     report.tokens().ifPresent(wire::setTokens);
     return wire.setDamaged(report.isDamaged())
+        .setSetAside(report.hasSetAside())
         .setNonce(report.nonce())
         .setRelease(report.release())
         .setClockOffsetMillis(report.clockOffsetMillis())
@@ -172,6 +173,7 @@ public final class NodeReportCodec {
         decode(wire.getLoad()),
         blocked,
         wire.getDamaged(),
+        wire.getSetAside(),
         Optional.of(wire.getTokens()).filter(_ -> wire.hasTokens()),
         wire.hasTraffic() ? Optional.of(TrafficCodec.decode(wire.getTraffic())) : Optional.empty());
   }

@@ -66,6 +66,7 @@ public final class ExampleViews {
           Optional.empty(),
           List.of(3),
           List.of("node-a"),
+          List.of("node-a"),
           List.of("node-c"),
           List.of("node-b"),
           List.of("node-d"),
@@ -73,6 +74,7 @@ public final class ExampleViews {
           List.of(),
           List.of(new BlockedPath("node-a", List.of("node-b"), "tcp")),
           false,
+          true,
           false,
           List.of("node-e"),
           Optional.of(
@@ -161,7 +163,8 @@ public final class ExampleViews {
                       "A client has begun to delete the keys under a prefix.",
                       Map.of("by", "ann", "address", "10.0.0.7", "prefix", "customers/")))),
           8,
-          List.of());
+          List.of(),
+          "2026-11-23T01:58:20Z");
 
   /// The client ann uses an order and a customer.
   public static final TrafficView TRAFFIC =
@@ -212,6 +215,8 @@ public final class ExampleViews {
           List.of(),
           List.of(),
           List.of(),
+          List.of(),
+          false,
           false,
           false,
           List.of(),

@@ -114,6 +114,19 @@ class ChroniclesTest {
   }
 
   @Test
+  void keysAreCalledAvailableOnlyWhenAnOutageEnds() {
+    for (int lost : List.of(0, 9, 0)) {
+      cluster.observe(new Stability(1, false, new PartitionCounts(9, 0, 0, 0, 9 - lost, lost, 0)));
+    }
+    assertEquals(
+        List.of(
+            "Some keys lack a replica.",
+            "Keys are unavailable at this node: it reaches too few of their replicas.",
+            "All keys are available again. Some keys lack a replica."),
+        told);
+  }
+
+  @Test
   void healingHasABeginningAndAnEnd() {
     for (int left = 99; left >= 0; left--) {
       cluster.observe(
@@ -122,7 +135,7 @@ class ChroniclesTest {
     }
     assertEquals(
         List.of(
-            "Some keys lack a replica; all keys are available.",
+            "Some keys lack a replica.",
             "The cluster is stable: all replicas are complete and on the right members."),
         told);
   }

@@ -366,6 +366,15 @@ class ReportExchangeTest {
   }
 
   @Test
+  void aStoreThatIsKeptAsideIsKnownAtItsNodeAndAtTheOthers() {
+    b.setOwnSetAside(true);
+    round();
+    assertTrue(a.hasSetAside(B, now));
+    assertTrue(b.hasSetAside(B, now));
+    assertFalse(a.hasSetAside(A, now));
+  }
+
+  @Test
   void intervalsThatWereNotWantedReplaceNothing() {
     read(a, 2, 1);
     reportOfB();
@@ -382,6 +391,7 @@ class ReportExchangeTest {
             0,
             load,
             List.of(),
+            false,
             false,
             Optional.of(7),
             Optional.empty()),

@@ -117,6 +117,13 @@ class ClusterSummaryTest {
         summary(List.of(idle(1), idle(2), evicted), 0, 0).advice());
   }
 
+  @Test
+  void noNodeNeedsToBeAddedWhileAnEvictedOneReturns() {
+    var back = member(3, MemberStatus.EVICTED, "", MemberState.ALIVE, 9, Optional.empty());
+    String advice = summary(List.of(idle(1), idle(2), back), 0, 0).advice();
+    assertTrue(advice.startsWith("Wait for the join of n3"), advice);
+  }
+
   private Optional<Long> secondsSinceForced = Optional.empty();
   private static final int WITH_OTHER_TOKENS = 99;
 
@@ -399,8 +406,10 @@ class ClusterSummaryTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             List.of(blocked),
             isCloned,
+            true,
             hasSoleSeed,
             List.of(),
             Optional.empty(),

@@ -26,6 +26,7 @@ import io.trefoil.core.operation.ReplicaState;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.ring.RingPosition;
+import io.trefoil.runtime.settings.ProgramName;
 import io.trefoil.runtime.view.ClusterView.Member;
 import io.trefoil.runtime.view.ClusterView.PartitionCounts;
 import java.time.Duration;
@@ -74,7 +75,9 @@ class ClusterViewTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             false,
+            true,
             false,
             List.of(),
             Optional.empty(),
@@ -201,6 +204,56 @@ class ClusterViewTest {
     assertEquals("h2:7400", silent.peer());
     assertEquals(2, silent.replicas());
     assertEquals(Optional.empty(), silent.clockOffsetMs());
+  }
+
+  @Test
+  void aNodeThatHasJustStartedReportsNoOutageAndNoSizes() {
+    for (boolean isConfirmed : List.of(false, true)) {
+      ClusterView view =
+          alone().started(Duration.ofSeconds(7), isConfirmed).build("c", A, 0, List.of());
+
+      assertEquals(
+          "This node is starting; it does not know the state of the cluster yet.",
+          view.summary().message());
+      assertEquals(Optional.empty(), view.outage());
+      assertEquals(new PartitionCounts(2, 0, 2, 0, 0, 0, 0), view.partitions());
+      assertEquals(Optional.empty(), view.members().getFirst().keys());
+    }
+  }
+
+  @Test
+  void aNodeThatStaysAloneSaysWhomToAskAndWhatToStopBeforeTheWayOut() {
+    var summary =
+        alone().started(Duration.ofMinutes(1), false).build("c", A, 0, List.of()).summary();
+
+    assertEquals("All keys are unavailable at this node; n2 and n3 are away.", summary.message());
+    assertTrue(
+        summary
+            .advice()
+            .matches(
+                ".*first ask the other nodes.*stop the named nodes for good.*'trefoil council force --give-up n2,n3'\\."),
+        summary.advice());
+  }
+
+  @Test
+  void aStoreThatIsKeptAsideIsNamedWithTheCommandThatReadsIt() {
+    ClusterView view =
+        new ClusterViewBuilder(
+                Optional.of(map(stable())),
+                claims(MemberState.ALIVE, MemberState.ALIVE, MemberState.ALIVE))
+            .council(new ReplicationHealth(1, 2, 2, 0, 0, 0, 0, 0), Optional.of(A), List.of())
+            .setAside(B::equals)
+            .build("c", A, 0, List.of());
+
+    assertEquals(List.of("n2"), view.setAsideAt());
+    assertEquals("n2 is keeping a store aside; all keys are available.", view.summary().message());
+    String advice = ProgramName.withArguments(view.summary().advice(), List.of("-e", "h1"));
+    assertTrue(advice.contains("'trefoil recovery dump DATA_DIR/set-aside/N'"), advice);
+  }
+
+  private static ClusterViewBuilder alone() {
+    return new ClusterViewBuilder(Optional.of(map(stable())), List.of(claim(A, MemberState.ALIVE)))
+        .council(ReplicationHealth.NONE, Optional.of(A), List.of(new NodeUsage(A, 0, 0)));
   }
 
   @Test

@@ -46,7 +46,7 @@ class OutageForecastTest {
     Outage outage = outage(1, 2, 5).orElseThrow();
     assertEquals(1, outage.share());
     assertEquals(Optional.empty(), outage.secondsLeft());
-    assertEquals(List.of("trefoil council force --give-up n1,n2,n5 --yes"), outage.commands());
+    assertEquals(List.of("trefoil council force --give-up n1,n2,n5"), outage.commands());
   }
 
   @Test

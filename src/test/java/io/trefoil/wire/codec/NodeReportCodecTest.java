@@ -42,6 +42,7 @@ class NodeReportCodecTest {
                 load,
                 List.of(),
                 false,
+                false,
                 Optional.of(7),
                 Optional.empty()));
     assertThrows(UndecodableException.class, () -> NodeReportCodec.decode(wire));
@@ -77,6 +78,7 @@ class NodeReportCodecTest {
             -1,
             load,
             blocked,
+            true,
             true,
             Optional.of(7),
             Optional.empty());
@@ -118,6 +120,7 @@ class NodeReportCodecTest {
                 0,
                 LOAD,
                 List.of(),
+                false,
                 false,
                 Optional.of(7),
                 Optional.empty()));

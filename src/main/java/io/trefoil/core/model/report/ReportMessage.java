@@ -26,6 +26,7 @@ public sealed interface ReportMessage {
   /// @param load the node's last few seconds, whichever intervals were wanted
   /// @param blocked the members that the node cannot reach, those over TCP first
   /// @param isDamaged whether the node has damaged replicas
+  /// @param hasSetAside whether the node keeps a store aside
   /// @param tokens the fingerprint of the node's token file; empty if it has not told it
   /// @param traffic empty if no interval was wanted, so that every other report stays short
   record NodeReport(
@@ -39,6 +40,7 @@ public sealed interface ReportMessage {
       NodeLoad load,
       List<BlockedPeer> blocked,
       boolean isDamaged,
+      boolean hasSetAside,
       Optional<Integer> tokens,
       Optional<NodeTraffic> traffic)
       implements ReportMessage {
