@@ -1,6 +1,6 @@
 import { html } from "lit";
 import { requestJson } from "../shared/api.js";
-import { members } from "../shared/format.js";
+import { duration, members } from "../shared/format.js";
 import { empty, loaded, notice } from "../shared/parts.js";
 import { Poll } from "../shared/poll.js";
 import { View } from "../shared/view.js";
@@ -13,7 +13,7 @@ const FILTERS = {
   Problems: ({ level }) => level !== "info",
   Members: ({ kind }) => ["started", "member", "status"].includes(kind),
   "Admin commands": ({ kind }) => kind === "admin-command",
-  "Bulk operations": ({ kind }) => kind === "bulk-operation",
+  "Bulk operations": ({ kind }) => ["bulk-operation", "backup"].includes(kind),
 };
 
 /** Adds what is new to the known timeline. Events may come late, or again after a restart. */
@@ -24,6 +24,8 @@ async function loadEvents(signal, known = { events: [] }) {
   events.sort((a, b) => Date.parse(a.time) - Date.parse(b.time));
   return { ...latest, events: events.slice(-MAX_EVENTS) };
 }
+
+const secondsSince = (when) => Math.max(0, Date.now() - Date.parse(when)) / 1000;
 
 /** What happened in the cluster, newest first. */
 class EventsPage extends View {
@@ -63,7 +65,8 @@ class EventsPage extends View {
       </div>
       <p class="muted" ?hidden=${!value?.missing.length}>
         The latest events of ${members(value?.missing)} may be missing.
-      </p>`;
+      </p>
+      ${value && html`<p class="muted">This node started ${duration(secondsSince(value.since))} ago. Nodes keep events only in memory, so earlier ones may be missing.</p>`}`;
   }
 
   #list(events) {

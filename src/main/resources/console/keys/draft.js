@@ -1,5 +1,4 @@
-import { fromEditable, fromHex, toEditable, toHex } from "./bytes.js";
-import { hasExpired } from "./store.js";
+import { compare, fromEditable, fromHex, toEditable, toHex } from "./bytes.js";
 
 /** More bytes than this make a text area of hex digits too slow to type in. */
 const MAX_HEX_BYTES = 65_536;
@@ -27,11 +26,15 @@ export class Draft {
   text = "";
   /** The media type that the user chose; null keeps it. */
   chosenType = null;
-  /** "keep", "never", or a time to live such as "90s". */
+  /** "keep", "theirs" (that of the value in a conflict), "never", or a time to live such as "90s". */
   expiry = "keep";
   touched = false;
   /** The bytes as they were stored or uploaded. */
   loaded;
+  /** The form that has shown it last. */
+  editor;
+  /** The `key`, `type` and `bytes` of each save that may have taken effect. */
+  sent = new Set();
 
   /**
    * @param {string} key
@@ -49,11 +52,19 @@ export class Draft {
 
   /**
    * The same edit in place of another value, or of none, with the type and the expiry that the
-   * form has shown. If that expiry has passed, the other value's counts.
+   * form has shown.
    */
   over(other) {
-    const base = other && { ...other, expires: (hasExpired(this.base) ? other : this.base)?.expires };
+    const base = other && { ...other, expires: (this.expiry === "theirs" ? other : this.base)?.expires };
     return Object.assign(new Draft(this.key, null), this, { base, chosenType: this.type });
+  }
+
+  /** Whether a stored value comes from an earlier save of this draft, and so is no conflict. */
+  wrote(value) {
+    return [...this.sent].some(
+      ({ key, type, bytes }) =>
+        key === this.key && type === value?.type && compare(bytes, value.bytes) === 0,
+    );
   }
 
   /** What would be saved. Throws an error if the hex is malformed. */

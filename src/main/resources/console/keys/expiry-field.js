@@ -10,14 +10,15 @@ const options = (texts, chosen) =>
 
 /**
  * Asks when a value shall end.
- * @param {string} expiry "keep", "never", or a time to live such as "90s"
- * @param {import("./store.js").Value|null} base the value whose expiry can be kept
+ * @param {string} expiry "keep", "theirs", "never", or a time to live such as "90s"
+ * @param {{keep?: object, theirs?: object}} values those whose expiry can be kept
  * @param {(expiry: string) => void} onChange
  */
-export function expiryField(expiry, base, onChange) {
+export function expiryField(expiry, { keep, theirs }, onChange) {
   const [, amount, unit] = expiry.match(/^(.*)([smhd])$/) ?? [];
   const kinds = {
-    ...(base?.expires && { keep: `As before: ${timeLeft(base)}` }),
+    ...(keep?.expires && { keep: `As before: ${timeLeft(keep)}` }),
+    ...(theirs?.expires && { theirs: `As theirs: ${timeLeft(theirs)}` }),
     never: "Never",
     "1h": "After…",
   };

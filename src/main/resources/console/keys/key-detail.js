@@ -60,10 +60,9 @@ class KeyDetail extends View {
   }
 
   #editor(draft) {
-    const { value } = this.#stored;
     return html`<key-editor
       .draft=${draft}
-      .outdated=${value !== undefined && value?.etag !== draft.base?.etag}
+      .stored=${this.#stored.value}
       @written=${() => this.#written("Saved")}
       @discarded=${this.#reload}
     ></key-editor>`;

@@ -39,7 +39,7 @@ class KeyDialog extends View {
     const form = html`<form class="stack" @submit=${this.#confirm}>
       <p>${keyName(this.key)}</p>
       ${facts(this.seen)}
-      ${deleting ? html`<p>Its value cannot be brought back.</p>` : expiryField(this.expiry, null, (expiry) => (this.expiry = expiry))}
+      ${deleting ? html`<p>Its value cannot be brought back.</p>` : expiryField(this.expiry, {}, (expiry) => (this.expiry = expiry))}
       ${this.error && notice("critical", refused ? CHANGED : this.error.message)}
       <div class="actions">
         <button type="button" @click=${closeDialog}>

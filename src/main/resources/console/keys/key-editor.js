@@ -8,21 +8,21 @@ import { kindOf, rowsOf } from "./collection.js";
 import { conflictView } from "./conflict.js";
 import { expiryField } from "./expiry-field.js";
 import { keyName, splitForInput } from "./names.js";
-import { read, save } from "./store.js";
+import { hasExpired, read, save } from "./store.js";
 
 const COMMON_TYPES = ["text/plain", "application/json", "application/octet-stream"];
 /** Protects the tab's memory. The node has its own limit, and names it when it refuses. */
 const MAX_FILE_BYTES = 16 * 1024 * 1024;
 
 /**
- * The form for a `draft`; with `naming` it also asks for the key. `outdated` says that the key has
- * changed since the draft began. It ends with the event "written" or "discarded".
+ * The form for a `draft`; with `naming` it also asks for the key. `stored` is the key's value now,
+ * if that is known. It ends with the event "written" or "discarded".
  */
 class KeyEditor extends View {
   static properties = {
     draft: {},
     naming: { type: Boolean },
-    outdated: { type: Boolean },
+    stored: {},
     conflict: { state: true },
     error: { state: true },
     busy: { state: true },
@@ -32,8 +32,22 @@ class KeyEditor extends View {
 
   /** Ends the wait for the running save. */
   #saving;
+  #countdown;
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.#countdown = setInterval(() => {
+      if (this.draft.base?.expires || this.conflict?.theirs?.expires) this.requestUpdate();
+    }, 1000);
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    clearInterval(this.#countdown);
+  }
 
   firstUpdated() {
+    this.draft.editor = this;
     this.querySelector("textarea")?.setSelectionRange(0, 0);
     this.querySelector("input:not([hidden]), textarea").focus();
   }
@@ -67,9 +81,9 @@ class KeyEditor extends View {
           <datalist id="media-types">
             ${COMMON_TYPES.map((type) => html`<option value=${type}></option>`)}
           </datalist>
-          ${expiryField(draft.expiry, draft.base, (expiry) => this.#set({ expiry }))}
+          ${expiryField(draft.expiry, this.#keepable(), (expiry) => this.#set({ expiry }))}
         </div>
-        ${this.outdated && !conflict && !this.busy ? notice("warning", "This key has changed since you began. Save will show you the difference first.") : null}
+        ${conflict || this.busy ? null : this.#news()}
         ${asking ? notice("warning", "This name ends with “/”, like a folder. Folders need not be created. Do you want a key with this name?") : null}
         ${this.error && notice("critical", this.error.message)}
       </fieldset>
@@ -85,6 +99,22 @@ class KeyEditor extends View {
         </button>
       </div>
     </form>`;
+  }
+
+  /** The values whose expiry the user can choose. A deleted value's expiry has gone with it. */
+  #keepable() {
+    const { conflict, draft } = this;
+    return conflict && !conflict.theirs ? {} : { keep: draft.base, theirs: conflict?.theirs };
+  }
+
+  #news() {
+    const { draft, stored } = this;
+    if (stored === undefined || stored?.etag === draft.base?.etag) return null;
+    if (draft.wrote(stored)) return notice("info", "Your earlier save has been stored.");
+    return notice(
+      "warning",
+      "This key has changed since you began. Save will show you the difference first.",
+    );
   }
 
   #keyField() {
@@ -183,23 +213,33 @@ class KeyEditor extends View {
     const focused = document.activeElement;
     this.#saving = new AbortController();
     this.busy = true;
-    await this.#attempt(() => this.#write(this.#toSave()));
+    await this.#attempt(() => this.#write(this.conflict?.theirs));
     this.busy = false;
     await this.updateComplete;
     // The form lost the focus while it was disabled.
     if (this.error && document.activeElement === document.body) focused.focus();
   }
 
-  async #write(draft) {
+  /** @param seen the value to replace in place of the draft's base; null for none */
+  async #write(seen) {
+    const draft = seen === undefined ? this.draft : this.draft.over(seen);
+    if (seen && draft.expiry === "keep" && hasExpired(draft.base))
+      throw new Error("The expiry of the value that you edited has passed. Choose another one.");
     const kind = kindOf(draft.type);
     // This throws if Redis clients could not read the collection.
     if (kind) rowsOf(kind, draft.bytes());
+    const sending = { key: draft.key, type: draft.type, bytes: draft.bytes() };
+    draft.sent.add(sending);
     try {
       await save(draft, this.#saving.signal);
-      this.#end("written");
+      // If the user has come back to the draft meanwhile, it may have new text, and stays open.
+      if (this.draft.editor === this) this.#end("written");
     } catch (error) {
       if (error.status !== 412) throw error;
+      draft.sent.delete(sending);
       const theirs = await read(draft.key, null, this.#saving.signal);
+      if (this.draft.editor !== this) return;
+      if (draft.wrote(theirs)) return this.#write(theirs);
       this.busy = false;
       this.conflict = { theirs, mine: draft.bytes(), base: draft.base };
     }

@@ -1,6 +1,6 @@
 import { html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import { bytes, percent, plural } from "../shared/format.js";
+import { bytes, percent, plural, time } from "../shared/format.js";
 import { icon } from "../shared/icons.js";
 import { empty, loaded, notice } from "../shared/parts.js";
 import { href } from "../shared/route.js";
@@ -26,6 +26,8 @@ class KeyList extends View {
   #sizes = new Sizes(this);
   #paused = false;
   #typing;
+  /** The prefix that typing has put into the address. The field may be further by now. */
+  #typed;
   /** For where a page begins, where the one before it began. The API lists only forwards. */
   #earlier = new Map();
 
@@ -48,9 +50,17 @@ class KeyList extends View {
       this.#page.reset();
       this.#sizes.reset();
     }
+    this.#sizes.follow(this.#page.value);
   }
 
   updated(changed) {
+    if (changed.has("start")) {
+      if (this.start !== this.#typed) {
+        clearTimeout(this.#typing);
+        this.querySelector("input").value = splitForInput(this.start)[1];
+      }
+      this.#typed = undefined;
+    }
     const moved = (changed.get("start") ?? changed.get("behind")) !== undefined;
     if (moved && !this.chosen && !this.querySelector(":focus:not(:disabled)")) this.focusOn(null);
   }
@@ -74,7 +84,6 @@ class KeyList extends View {
           placeholder="Keys that begin with…"
           autocapitalize="off"
           spellcheck="false"
-          .value=${splitForInput(this.start)[1]}
         />
       </form>
       <div class="list-head">
@@ -141,11 +150,11 @@ class KeyList extends View {
     const earlier = this.#earlier.get(this.behind);
     const whole = this.#sizes.of(this.start);
     return html`<footer class="list-head">
-      <small class="muted">${tally(entries)}${whole && ` · in all ${whole}`}</small>
+      <small class="muted">${tally(entries)}${whole && ` · in all ${whole}, counted at ${time(this.#sizes.countedAt)}`}</small>
       <button
         class="quiet small"
         ?hidden=${!this.#readable || !entries.length}
-        @click=${() => this.#toggleCount(entries)}
+        @click=${this.#toggleCount}
       >
         ${this.#sizes.isCounting ? "Stop counting" : "Show sizes"}
       </button>
@@ -160,10 +169,9 @@ class KeyList extends View {
     </footer>`;
   }
 
-  #toggleCount(entries) {
+  #toggleCount() {
     if (this.#sizes.isCounting) return this.#sizes.reset();
-    const folders = entries.filter((entry) => entry.isFolder).map(({ key }) => key);
-    this.#sizes.count([...folders, this.start]);
+    this.#sizes.count(this.start, this.#page.value);
   }
 
   #turnForward() {
@@ -180,7 +188,10 @@ class KeyList extends View {
     const prefix = splitForInput(this.start)[0] + this.querySelector("input").value;
     const pauseMs = event.type === "input" ? TYPING_PAUSE_MS : 0;
     clearTimeout(this.#typing);
-    this.#typing = setTimeout(() => location.replace(href("keys", { prefix })), pauseMs);
+    this.#typing = setTimeout(() => {
+      this.#typed = prefix;
+      location.replace(href("keys", { prefix }));
+    }, pauseMs);
   }
 
   #togglePause() {

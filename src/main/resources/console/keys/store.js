@@ -19,6 +19,7 @@ const COUNTED_AT_ONCE = 10_000;
 const WRITE_ATTEMPTS = 5;
 const WRITE_TIMEOUT_MS = 20_000;
 const MIN_TTL_MS = 100;
+const SLOW_SAVE_MS = 1000;
 /** The largest number that a node takes before a unit of time. */
 const MAX_UNITS = 99_999_999_999;
 const DOUBT = "The change may or may not have been made. It is safe to try again.";
@@ -97,8 +98,9 @@ export async function read(key, known, signal) {
  * @param {AbortSignal} signal ends the wait for the answer
  */
 export function save(draft, signal) {
-  if (draft.expiry === "keep" && draft.base?.expires) return saveWithItsExpiry(draft, signal);
-  const ttl = !["keep", "never"].includes(draft.expiry) && draft.expiry;
+  const keeps = ["keep", "theirs"].includes(draft.expiry);
+  if (keeps && draft.base?.expires) return saveWithItsExpiry(draft, signal);
+  const ttl = !keeps && draft.expiry !== "never" && draft.expiry;
   const headers = { "Content-Type": draft.type, ...(ttl && { "Trefoil-TTL": ttl }) };
   return change("PUT", { key: draft.key }, draft.base, { headers, body: draft.bytes(), signal });
 }
@@ -106,8 +108,12 @@ export function save(draft, signal) {
 /**
  * A PUT removes the expiry, so to keep it is to send the time that is left. A Redis client may have
  * set more than the longest time to live, and only a batch takes that.
+ *
+ * The time counts from when the node writes, and a repetition must send the same. So after a slow
+ * save, the expiry is set right, unless the value has changed again.
  */
-function saveWithItsExpiry(draft, signal) {
+async function saveWithItsExpiry(draft, signal) {
+  const began = Date.now();
   const put = {
     method: "PUT",
     key: draft.key,
@@ -116,12 +122,15 @@ function saveWithItsExpiry(draft, signal) {
     ifMatch: draft.base.etag.replaceAll('"', ""),
     timeLeft: timeUntil(draft.base.expires),
   };
-  return repeated(async (idempotencyKey) => {
+  const { version } = await repeated(async (idempotencyKey) => {
     const json = { operations: [{ ...put, idempotencyKey }] };
     const options = { method: "POST", json, headers: LONG_TIMEOUT, timeoutMs: WRITE_TIMEOUT_MS };
     const [outcome] = (await requestJson("v1/kv:batch", { ...options, signal })).outcomes;
     if (outcome.status >= 300) throw new ApiError(outcome.status, outcome);
+    return outcome;
   }, signal);
+  if (Date.now() - began > SLOW_SAVE_MS)
+    setExpiry(draft.key, { etag: `"${version}"` }, timeUntil(draft.base.expires)).catch(() => {});
 }
 
 /** Such as "90000ms", in the finest unit that a node takes for so long a time. */

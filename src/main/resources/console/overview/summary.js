@@ -1,8 +1,10 @@
 import { html } from "lit";
 import "../ring/ring-chart.js";
-import { bytes, compact, count } from "../shared/format.js";
+import { bytes, compact, count, duration } from "../shared/format.js";
 import { notice, prose } from "../shared/parts.js";
 import { href } from "../shared/route.js";
+
+const UNKNOWN = html`<small>not known yet</small>`;
 
 /** The summary of the cluster's state, with each problem, figures and the ring. */
 export function summary(status, isStale) {
@@ -18,7 +20,7 @@ export function summary(status, isStale) {
       </h1>
       ${reason && finding(status.summary)}
       ${problems.slice(1).map((problem) => finding(problem, true))}
-      ${status.id && figures(status)}
+      ${status.id && status.informed ? figures(status) : null}
     </div>
     ${status.id && html`<a href=${href("ring")} title="Open the ring"><ring-chart compact></ring-chart></a>`}
   </section>`;
@@ -41,8 +43,10 @@ function finding({ level, message, reason, advice }, hasMessage) {
   );
 }
 
-function figures({ members, partitions }) {
+function figures({ members, partitions, starting, lastBackup }) {
   const alive = members.filter(({ state }) => state === "alive");
+  // While partitions move, and at a member that catches up, some replicas are still empty.
+  const complete = partitions.moving ? [] : alive.filter(({ name }) => !starting.includes(name));
   const figure = (name, value, total) =>
     html`<div>
       <dt>${name}</dt>
@@ -51,14 +55,23 @@ function figures({ members, partitions }) {
   return html`<dl class="figures">
     ${figure("Members alive", count(alive.length), members.length)}
     ${figure("Partitions fully replicated", count(partitions.fullyReplicated), partitions.total)}
-    ${figure("Keys, about", compact(estimate("keys", alive, partitions.total)))}
-    ${figure("Data before replication", bytes(estimate("bytes", alive, partitions.total)))}
+    ${figure("Keys, about", estimate("keys", complete, partitions.total, compact))}
+    ${figure("Data before replication", estimate("bytes", complete, partitions.total, bytes))}
+    ${figure("Last backup", backupAge(lastBackup))}
   </dl>`;
 }
 
-/** Scales what members report of their partitions to one replica of all; null without reports. */
-function estimate(field, members, partitions) {
+function backupAge(backup) {
+  if (!backup) return UNKNOWN;
+  if (!backup.finished) return "none";
+  return html`<time datetime=${backup.finished} title=${backup.finished}
+    >${duration(backup.secondsAgo)} <small>ago</small></time
+  >`;
+}
+
+/** Scales what members report of their partitions to one replica of all. */
+function estimate(field, members, partitions, format) {
   const reports = members.filter((member) => member[field] != null && member.replicas > 0);
   const sum = (name) => reports.reduce((total, member) => total + member[name], 0);
-  return reports.length ? Math.round((sum(field) / sum("replicas")) * partitions) : null;
+  return reports.length ? format(Math.round((sum(field) / sum("replicas")) * partitions)) : UNKNOWN;
 }

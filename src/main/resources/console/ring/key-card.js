@@ -71,13 +71,16 @@ function byAge(one, other) {
 function verdict(replicas) {
   const answers = replicas.filter(({ answered }) => answered);
   const heard = `${answers.length} of ${replicas.length} replicas answered`;
+  const mute = replicas.filter(({ alive, answered }) => alive && !answered).map(({ name }) => name);
+  if (!answers.length && mute.length)
+    return `What its replicas hold is not known. ${mute.join(" and ")} may lack a lease, without which a node does not serve its replicas.`;
   if (answers.length < 2) return `${heard}.`;
   const agree = answers.every(({ version }) => version === answers[0].version);
   return agree ? `${heard}, and they agree.` : `${heard}, with different versions.`;
 }
 
-function holding({ answered, version, deleted }, newest) {
-  if (!answered) return badge("critical", "no answer");
+function holding({ alive, answered, version, deleted }, newest) {
+  if (!answered) return badge("critical", alive ? "runs, but does not serve" : "no answer");
   if (!version) return badge(newest ? "warning" : "info", "no value");
   if (version !== newest) return badge("warning", deleted ? "older deletion" : "older value");
   return deleted ? badge("info", "a deletion") : badge("ok", "has the value");

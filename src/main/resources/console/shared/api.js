@@ -1,4 +1,5 @@
-const ROOT = new URL("..", document.baseURI).href;
+/** The address of the node that served the console, with a final slash. */
+export const ROOT = new URL("..", document.baseURI).href;
 const TOKEN = `trefoil-token ${ROOT}`;
 
 /** The token that requests carry. It stays in this tab, and ends with it. */

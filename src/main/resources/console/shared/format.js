@@ -30,11 +30,14 @@ export const millis = known((ms) =>
   Math.abs(ms) < 1000 ? `${digits(ms)} ms` : `${digits(ms / 1000)} s`,
 );
 
-/** "45 s", "3 min", "5 h" or "12 days", from seconds */
+/** A number below ten keeps a decimal, because 2.5 hours are not 2. */
+const rounded = (number) => (number < 10 ? digits(number.toFixed(1)) : count(number));
+
+/** "45 s", "3 min", "2.5 h" or "12 days", from seconds */
 export const duration = known((seconds) => {
   if (seconds < 100) return `${count(seconds)} s`;
-  if (seconds < 6000) return `${count(seconds / 60)} min`;
-  return seconds < 172_800 ? `${count(seconds / 3600)} h` : `${count(seconds / 86_400)} days`;
+  if (seconds < 6000) return `${rounded(seconds / 60)} min`;
+  return seconds < 172_800 ? `${rounded(seconds / 3600)} h` : `${rounded(seconds / 86_400)} days`;
 });
 
 /** "14:05:09" in the browser's zone, from whatever `Date` takes */

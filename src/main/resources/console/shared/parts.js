@@ -1,6 +1,7 @@
 /** Small templates that all pages use. A level is "ok", "info", "warning" or "critical". */
 
 import { html } from "lit";
+import { ROOT } from "./api.js";
 import { icon } from "./icons.js";
 import { memberColour } from "./theme.js";
 
@@ -16,11 +17,18 @@ export const notice = (level, content) =>
 export const memberName = (name) =>
   html`<span class="member-name"><span class="swatch ${memberColour(name)}"></span>${name}</span>`;
 
+/** The commands that ask no cluster, and so take no endpoint. */
+const OFFLINE = /^trefoil (init|local|serve|token|recovery dump)\b/;
+
+/** Without an endpoint, a pasted command would go to the user's default cluster. */
+const withEndpoint = (command) =>
+  OFFLINE.test(command) ? command : `${command} -e ${ROOT.slice(0, -1)}`;
+
 /** A message of the node, with the commands that it quotes set as code. */
 export const prose = (text) =>
   text
     ?.split(/'(trefoil [^']+)'/)
-    .map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
+    .map((part, index) => (index % 2 ? html`<code>${withEndpoint(part)}</code>` : part));
 
 export const loading = (what) =>
   html`<div class="state" role="status">

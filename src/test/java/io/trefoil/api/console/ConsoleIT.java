@@ -146,6 +146,36 @@ class ConsoleIT {
   }
 
   @Test
+  void typingInTheSearchBoxLosesNothing() {
+    KeysSteps.typingInTheSearchBoxLosesNothing(console);
+  }
+
+  @Test
+  void aLateSaveLosesNoTextAndIsNoConflict() {
+    KeysSteps.aLateSaveLosesNoTextAndIsNoConflict(console);
+  }
+
+  @Test
+  void aKeptExpiryCountsDownAndASlowSaveDoesNotLengthenIt() {
+    KeysSteps.aKeptExpiryCountsDownAndASlowSaveDoesNotLengthenIt(console);
+  }
+
+  @Test
+  void theExpiryOfTheValueInAConflictIsAChoice() {
+    KeysSteps.theExpiryOfTheValueInAConflictIsAChoice(console);
+  }
+
+  @Test
+  void aFinishedBackupIsShownAndIsAnEvent() {
+    OverviewSteps.aFinishedBackupIsShownAndIsAnEvent(console);
+  }
+
+  @Test
+  void aSuggestedCommandNamesItsCluster() {
+    OverviewSteps.aSuggestedCommandNamesItsCluster(console);
+  }
+
+  @Test
   void aKillAndAReturnAreSeen() throws IOException {
     OverviewSteps.aKillAndAReturnAreSeen(console);
   }

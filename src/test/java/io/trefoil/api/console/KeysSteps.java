@@ -132,6 +132,105 @@ final class KeysSteps {
     assertThat(page.locator("textarea")).hasValue("mine");
   }
 
+  static void typingInTheSearchBoxLosesNothing(ConsoleFixture console) {
+    Page page = console.open("#/keys", ConsoleFixture.OPERATOR);
+    Locator search = page.getByLabel("Keys that begin with");
+    // A character arrives after the address has changed, and before the page has followed it.
+    search.evaluate(
+        """
+        field => navigation.addEventListener("currententrychange", () => {
+          field.value += "m";
+          field.dispatchEvent(new Event("input", { bubbles: true }));
+        }, { once: true })""");
+    search.fill("ite");
+    assertThat(page).hasURL(Pattern.compile("prefix=item$"));
+    assertThat(search).hasValue("item");
+    page.getByText("All keys").click();
+    assertThat(search).hasValue("");
+  }
+
+  static void aLateSaveLosesNoTextAndIsNoConflict(ConsoleFixture console) {
+    String key = "orders/late";
+    console.put(key, "text/plain", "old");
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    page.locator("textarea").fill("first");
+    holdTheNextWrite(page);
+    press(page, "Save");
+    page.getByLabel("Close this key").click();
+    page.locator(".notice a").click();
+    page.locator("textarea").fill("second");
+    page.evaluate("release()");
+    assertThat(page.locator("key-editor")).containsText("Your earlier save has been stored");
+    assertThat(page.locator("textarea")).hasValue("second");
+    press(page, "Save");
+    assertThat(page.locator("pre.value")).hasText("second");
+
+    press(page, "Edit");
+    page.locator("textarea").fill("third");
+    holdTheNextWrite(page);
+    press(page, "Save");
+    press(page, "Stop waiting");
+    page.evaluate("release()");
+    assertThat(page.locator("key-editor")).containsText("Your earlier save has been stored");
+    page.locator("textarea").fill("fourth");
+    press(page, "Save");
+    assertThat(page.locator("pre.value")).hasText("fourth");
+  }
+
+  static void aKeptExpiryCountsDownAndASlowSaveDoesNotLengthenIt(ConsoleFixture console) {
+    String key = "orders/slow";
+    console.put(key, "text/plain", "old");
+    console.api().queryParam("expire", "150m").post("/v1/kv/" + key).then().statusCode(204);
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    Locator kept = page.locator("option[value=keep]");
+    assertThat(kept).hasText(Pattern.compile("in 2\\.[45] h"));
+    holdTheNextWrite(page);
+    press(page, "Save");
+    page.evaluate("() => { const real = Date.now; Date.now = () => real() + 3_600_000; }");
+    // A read would correct the page's clock.
+    page.route(Pattern.compile("/v1/kv\\?key=[^&]*$"), _ -> {});
+    assertThat(kept).hasText(Pattern.compile("in [89]\\d min"));
+    page.evaluate("release()");
+    Instant limit = Instant.now().plus(Duration.ofHours(2));
+    page.waitForCondition(
+        () -> Instant.parse(stored(console, key).header("Trefoil-Expires")).isBefore(limit));
+  }
+
+  static void theExpiryOfTheValueInAConflictIsAChoice(ConsoleFixture console) {
+    String key = "orders/chosen";
+    console.put(key, "text/plain", "old");
+    Page page = console.open(routeOf(key), ConsoleFixture.WRITER);
+    press(page, "Edit");
+    console.put(key, "text/plain", "theirs");
+    console.api().queryParam("expire", "30d").post("/v1/kv/" + key).then().statusCode(204);
+    press(page, "Save");
+    Locator choice = page.locator(".expiry-field label select");
+    assertThat(choice).containsText("As theirs: in 30 days");
+    assertThat(choice).hasValue("never");
+    choice.selectOption("theirs");
+    press(page, "Overwrite theirs");
+    assertThat(page.locator("key-detail > dl dd").last()).hasText("in 30 days");
+  }
+
+  /// The write reaches the node at the page's call `release()`, even if it was aborted before.
+  private static void holdTheNextWrite(Page page) {
+    page.evaluate(
+        """
+        () => {
+          const real = window.fetch;
+          window.fetch = (url, init) => {
+            if (!init.body) return real(url, init);
+            window.fetch = real;
+            return new Promise((resolve, reject) => {
+              init.signal.addEventListener("abort", reject);
+              window.release = () => resolve(real(url, { ...init, signal: null }));
+            });
+          };
+        }""");
+  }
+
   /// A Redis client can set such an expiry.
   static void anEditKeepsAnExpiryAboveTheLongestTimeToLive(ConsoleFixture console) {
     String key = "orders/lasting";

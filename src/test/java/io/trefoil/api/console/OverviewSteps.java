@@ -4,6 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
@@ -11,6 +13,35 @@ import java.util.regex.Pattern;
 final class OverviewSteps {
 
   private OverviewSteps() {}
+
+  static void aFinishedBackupIsShownAndIsAnEvent(ConsoleFixture console) {
+    Page page = console.open("#/", ConsoleFixture.OPERATOR);
+    Locator backup = page.locator(".figures div:has-text('Last backup') dd");
+    assertThat(backup).hasText("none");
+    page.waitForCondition(() -> console.api().post("/v1/cluster/last-backup").statusCode() == 204);
+    assertThat(backup).containsText("ago");
+    console.check(page, "overview-backup");
+    page.locator("nav a:has-text('Events')").click();
+    assertThat(page.locator("events-page")).containsText("A backup of all keys has finished");
+  }
+
+  static void aSuggestedCommandNamesItsCluster(ConsoleFixture console) {
+    Page page = console.open("#/", ConsoleFixture.OPERATOR);
+    page.route(
+        Pattern.compile("/v1/cluster$"),
+        route -> {
+          var view = new JsonObject(console.api().get("/v1/cluster").asString());
+          view.getJsonObject("summary")
+              .put("reason", "It is so.")
+              .put("advice", "Run 'trefoil open' or 'trefoil recovery dump DIR'.");
+          route.fulfill(new Route.FulfillOptions().setBody(view.encode()));
+        });
+    assertThat(page.locator(".cluster-summary .notice").first().locator("code"))
+        .hasText(
+            new String[] {
+              "trefoil open -e " + console.cluster().endpoints(1), "trefoil recovery dump DIR"
+            });
+  }
 
   static void aKillAndAReturnAreSeen(ConsoleFixture console) throws IOException {
     Page page = console.open("#/", ConsoleFixture.OPERATOR);

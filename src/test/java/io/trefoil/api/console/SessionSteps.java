@@ -79,5 +79,6 @@ final class SessionSteps {
     page.locator("nav a:has-text('Events')").click();
     assertThat(page.locator("events-page")).containsText("node-1 is dead");
     assertThat(page.locator("events-page")).containsText("node-1 is back");
+    assertThat(page.locator("events-page")).containsText("so earlier ones may be missing");
   }
 }

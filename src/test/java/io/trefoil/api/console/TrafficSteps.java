@@ -43,6 +43,7 @@ final class TrafficSteps {
     Locator refusal = page.locator("[aria-label='Refused for a limit'] li:has-text('orders/1')");
     assertThat(refusal).containsText("A transaction may use");
     assertThat(refusal).containsText("shop at 127.0.0.1");
+    assertThat(page.locator("traffic-page")).not().containsText("/v1/whoami");
     console.check(page, "traffic");
     console.checkDarkPhone(page, "traffic");
 
@@ -62,6 +63,9 @@ final class TrafficSteps {
     assertThat(page.locator(".key-rows li:has-text('large')")).containsText("2 keys, 3 KiB");
     assertThat(page.locator("key-list footer")).containsText("in all 3 keys");
     console.check(page, "folder-sizes");
+    console.put("sizes/large/d", "text/plain", "v");
+    assertThat(page.locator(".key-rows li:has-text('large')")).containsText("3 keys");
+    assertThat(page.locator("key-list footer")).containsText("in all 4 keys");
 
     console
         .api()
