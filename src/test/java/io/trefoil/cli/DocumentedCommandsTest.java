@@ -58,6 +58,15 @@ class DocumentedCommandsTest {
             .toList());
   }
 
+  @Test
+  void noCommandThatGivesDataUpCanBePastedWithItsConfirmation() throws IOException {
+    assertEquals(
+        List.of(),
+        calls("docs").stream()
+            .filter(call -> call.matches("(council|decommission|restore) .*--yes.*"))
+            .toList());
+  }
+
   private static String[] words(String call) {
     return WORD.matcher(call)
         .results()
