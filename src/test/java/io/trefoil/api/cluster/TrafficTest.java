@@ -91,7 +91,7 @@ class TrafficTest {
   @CsvSource({
     "/v1/watch?prefix=polled/&wait=30s, polled/*",
     "/v1/kv?prefix=listed/,             listed/*",
-    "/v1/whoami,                        /v1/whoami",
+    "/v1/cluster/routes,                /v1/cluster/routes",
     "/v1/kv/refused?consistency=none,   refused"
   })
   void everyKindOfRequestCountsForWhatItAsksFor(String path, String name) {
@@ -124,12 +124,13 @@ class TrafficTest {
         .atMost(WaitLimit.MAX_WAIT)
         .untilAsserted(
             () -> {
-              for (String path : List.of("cluster", "cluster/stats", "kv/beside-polls")) {
+              for (String path : List.of("cluster", "cluster/stats", "whoami", "kv/beside-polls")) {
                 IntStream.range(0, 50).forEach(_ -> request().get("/v1/" + path));
               }
               traffic().body("keys.name", hasItem("beside-polls"));
             });
-    traffic().body("keys.name.intersect(['/v1/cluster', '/v1/cluster/stats'])", equalTo(List.of()));
+    String polls = "['/v1/cluster', '/v1/cluster/stats', '/v1/whoami']";
+    traffic().body("keys.name.intersect(" + polls + ")", equalTo(List.of()));
   }
 
   @Test
