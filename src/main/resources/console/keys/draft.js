@@ -26,7 +26,7 @@ export class Draft {
   text = "";
   /** The media type that the user chose; null keeps it. */
   chosenType = null;
-  /** "keep", "theirs" (that of the value in a conflict), "never", or a time to live such as "90s". */
+  /** "keep", "other" (that of the value in a conflict), "never", or a time to live such as "90s". */
   expiry = "keep";
   touched = false;
   /** The bytes as they were stored or uploaded. */
@@ -55,7 +55,7 @@ export class Draft {
    * form has shown.
    */
   over(other) {
-    const base = other && { ...other, expires: (this.expiry === "theirs" ? other : this.base)?.expires };
+    const base = other && { ...other, expires: (this.expiry === "other" ? other : this.base)?.expires };
     return Object.assign(new Draft(this.key, null), this, { base, chosenType: this.type });
   }
 

@@ -10,7 +10,7 @@ const options = (texts, chosen) =>
 
 /**
  * Asks when a value shall end.
- * @param {string} expiry "keep", "theirs", "never", or a time to live such as "90s"
+ * @param {string} expiry "keep", "other", "never", or a time to live such as "90s"
  * @param {{keep?: object, theirs?: object}} values those whose expiry can be kept
  * @param {(expiry: string) => void} onChange
  */
@@ -18,7 +18,7 @@ export function expiryField(expiry, { keep, theirs }, onChange) {
   const [, amount, unit] = expiry.match(/^(.*)([smhd])$/) ?? [];
   const kinds = {
     ...(keep?.expires && { keep: `As before: ${timeLeft(keep)}` }),
-    ...(theirs?.expires && { theirs: `As theirs: ${timeLeft(theirs)}` }),
+    ...(theirs?.expires && { other: `As theirs: ${timeLeft(theirs)}` }),
     never: "Never",
     "1h": "After…",
   };

@@ -98,7 +98,7 @@ export async function read(key, known, signal) {
  * @param {AbortSignal} signal ends the wait for the answer
  */
 export function save(draft, signal) {
-  const keeps = ["keep", "theirs"].includes(draft.expiry);
+  const keeps = ["keep", "other"].includes(draft.expiry);
   if (keeps && draft.base?.expires) return saveWithItsExpiry(draft, signal);
   const ttl = !keeps && draft.expiry !== "never" && draft.expiry;
   const headers = { "Content-Type": draft.type, ...(ttl && { "Trefoil-TTL": ttl }) };

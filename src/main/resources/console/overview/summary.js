@@ -45,8 +45,10 @@ function finding({ level, message, reason, advice }, hasMessage) {
 
 function figures({ members, partitions, starting, lastBackup }) {
   const alive = members.filter(({ state }) => state === "alive");
-  // While partitions move, and at a member that catches up, some replicas are still empty.
-  const complete = partitions.moving ? [] : alive.filter(({ name }) => !starting.includes(name));
+  // While partitions move, and at a member that returns, some replicas are still empty.
+  const complete = alive.filter(
+    ({ name, status }) => !partitions.moving && status === "active" && !starting.includes(name),
+  );
   const figure = (name, value, total) =>
     html`<div>
       <dt>${name}</dt>

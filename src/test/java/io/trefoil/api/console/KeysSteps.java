@@ -209,7 +209,7 @@ final class KeysSteps {
     Locator choice = page.locator(".expiry-field label select");
     assertThat(choice).containsText("As theirs: in 30 days");
     assertThat(choice).hasValue("never");
-    choice.selectOption("theirs");
+    choice.selectOption("other");
     press(page, "Overwrite theirs");
     assertThat(page.locator("key-detail > dl dd").last()).hasText("in 30 days");
   }
