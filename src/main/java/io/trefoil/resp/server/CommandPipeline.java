@@ -346,6 +346,7 @@ final class CommandPipeline {
     groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
     if (ErrorReplies.didNothing(failure)) {
       group.forEach(entry -> entry.isShared = false);
+      timed = null; // The client has asked for no group, so its command gets a new turn.
     } else {
       fail(group.reversed().stream().dropWhile(entry -> !entry.writes()).toList(), failure);
     }

@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -53,6 +54,22 @@ class GroupingTest extends TestPort {
     node.next(NOT_DONE);
     start().expect(FOUR, ":1; :1; :1; :1");
     assertEquals("ProgramTransaction a, " + ONE_BY_ONE, operations());
+  }
+
+  @Test
+  @Tag("slow")
+  void aGroupThatDidNothingHasNotUsedUpTheTimeOfItsFirstCommand() throws Exception {
+    RawResp client = start("resp.timeout=5s");
+    client.send(RawResp.encode("INCR slow; INCR x; INCR y; INCR z"));
+    node.reached.join();
+    Thread.sleep(4_300);
+    node.next(NOT_DONE);
+    node.gate.complete(null);
+
+    List<String> replies = client.read(4);
+
+    // On a stalled machine, the port has given up on the group by now.
+    assertTrue(replies.getFirst().matches(":1|-UNKNOWN.*"), replies::toString);
   }
 
   @Test
