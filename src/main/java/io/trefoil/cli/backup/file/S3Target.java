@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,8 @@ import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -48,6 +51,8 @@ final class S3Target implements BackupTarget {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+
+  private static final String STYLE = "AWS_S3_ADDRESSING_STYLE";
 
   /// Why this thread's request was last retried. The SDK's exception for a timeout does not tell.
   private static final ThreadLocal<RuntimeException> RETRIED = new ThreadLocal<>();
@@ -91,6 +96,7 @@ final class S3Target implements BackupTarget {
     variable("AWS_CA_BUNDLE")
         .map(S3Target::trust)
         .ifPresent(trust -> http.tlsTrustManagersProvider(trust::getTrustManagers));
+    Optional<Boolean> isPathStyle = isPathStyle();
     S3EndpointProvider usual = S3EndpointProvider.defaultProvider();
     RetryStrategy retries =
         DefaultRetryStrategy.standardStrategyBuilder()
@@ -109,7 +115,9 @@ final class S3Target implements BackupTarget {
             .endpointProvider(
                 given ->
                     usual.resolveEndpoint(
-                        given.toBuilder().forcePathStyle(given.endpoint() != null).build()))
+                        given.toBuilder()
+                            .forcePathStyle(isPathStyle.orElse(given.endpoint() != null))
+                            .build()))
             .crossRegionAccessEnabled(true)
             .overrideConfiguration(calls -> calls.apiCallTimeout(timeout).retryStrategy(retries));
     if (server.isPresent()) {
@@ -122,6 +130,30 @@ final class S3Target implements BackupTarget {
                       ::getRegion));
     }
     return builder.build();
+  }
+
+  /// Whether the bucket goes into the path, and not into the host name; empty if nobody has chosen.
+  /// The SDK does not read this setting of the AWS command line.
+  private Optional<Boolean> isPathStyle() {
+    String style =
+        variable(STYLE)
+            .or(
+                () ->
+                    ProfileFile.defaultProfileFile()
+                        .profile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
+                        .flatMap(profile -> profile.property("s3.addressing_style")))
+            .orElse("auto");
+    return switch (style.strip().toLowerCase(Locale.ROOT)) {
+      case "path" -> Optional.of(true);
+      case "virtual" -> Optional.of(false);
+      case "auto" -> Optional.empty();
+      default ->
+          throw new IllegalArgumentException(
+              STYLE
+                  + " or the profile's addressing_style is '"
+                  + style
+                  + "'; it must be virtual, path or auto");
+    };
   }
 
   private static TrustManagerFactory trust(String authorities) {
@@ -243,6 +275,14 @@ final class S3Target implements BackupTarget {
                   .filter(last -> !(last instanceof ApiCallTimeoutException))
                   .map(last -> "; at the last attempt, " + cause(last))
                   .orElse("");
+      case AwsServiceException refusal
+          when List.of(400, 403, 404).contains(refusal.statusCode())
+              && server.isPresent()
+              && isPathStyle().isEmpty() ->
+          cause(refusal)
+              + "; if the server needs the bucket in the host name, set "
+              + STYLE
+              + "=virtual";
       case AwsServiceException refusal -> cause(refusal);
       case SdkException _ when message.startsWith("Unable to load credentials") ->
           variable("AWS_ROLE_ARN")

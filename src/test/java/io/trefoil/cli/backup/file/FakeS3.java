@@ -62,6 +62,9 @@ final class FakeS3 implements AutoCloseable {
     region = other;
   }
 
+  /// Whether it refuses a bucket in the path.
+  volatile boolean needsBucketInHost;
+
   /// For this time, connections are closed without an answer.
   void leaveFor(int seconds) {
     backAt = System.nanoTime() + seconds * 1_000_000_000L;
@@ -81,7 +84,11 @@ final class FakeS3 implements AutoCloseable {
       String asked = exchange.getRequestHeaders().getFirst("Authorization").split("/", -1)[2];
       regionsAsked.add(asked);
       String path = exchange.getRequestURI().getPath();
-      if (!path.startsWith("/vault")) {
+      boolean isInHost = exchange.getRequestHeaders().getFirst("Host").startsWith("vault.");
+      path = isInHost ? "/vault" + path : path;
+      if (needsBucketInHost && !isInHost) {
+        fail(exchange, 403, "SecondLevelDomainForbidden");
+      } else if (!path.startsWith("/vault")) {
         fail(exchange, 404, "NoSuchBucket");
       } else if (!asked.equals(region)) {
         exchange.getResponseHeaders().set("x-amz-bucket-region", region);

@@ -68,6 +68,34 @@ class S3TargetTest {
     System.setProperties(before);
   }
 
+  /// The server is also the proxy, so that the bucket's host name needs no lookup.
+  @Test
+  void theBucketGoesIntoTheHostNameIfTheVariableOrTheProfileSaysSo() throws IOException {
+    server.needsBucketInHost = true;
+    String endpoint = "http://localhost:" + server.port();
+    System.setProperty("aws.endpointUrlS3", endpoint);
+    System.setProperty("http.proxyHost", "127.0.0.1");
+    System.setProperty("http.proxyPort", "" + server.port());
+    var plain = Map.of("AWS_ENDPOINT_URL_S3", endpoint);
+    var refusal = assertThrows(IOException.class, () -> putWith("first", plain));
+    assertTrue(
+        refusal.getMessage().endsWith("AWS_S3_ADDRESSING_STYLE=virtual"), refusal::getMessage);
+    assertThrows(
+        IOException.class, () -> putWith("first", Map.of("AWS_S3_ADDRESSING_STYLE", "vhost")));
+
+    putWith("first", Map.of("AWS_S3_ADDRESSING_STYLE", "virtual"));
+    Files.writeString(folder.resolve("config"), "[default]\ns3 =\n  addressing_style = virtual\n");
+    putWith("second", plain);
+
+    assertEquals(Set.of("first", "second"), server.objects().keySet());
+  }
+
+  private static void putWith(String name, Map<String, String> environment) throws IOException {
+    try (var other = new S3Target("vault", "", LONG, environment)) {
+      other.put(name, new byte[1]);
+    }
+  }
+
   @Test
   void retentionTakesAMissingObjectForDeleted() throws Exception {
     server.objects().remove(save(-3).folder() + Manifest.NAME);
