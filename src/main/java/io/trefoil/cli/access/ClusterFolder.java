@@ -20,7 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -33,13 +35,13 @@ final class ClusterFolder {
   static final String AUTHORITY = "ca.crt";
   static final String ADMIN = "admin.token";
   static final String CERTIFICATE = "node.pem";
+  static final String SETTINGS = "config/application.properties";
 
   private static final String AUTHORITY_KEY = "ca.key";
   private static final String COMMON = "cluster.properties";
   private static final String TOKENS = "tokens";
   private static final String PEER_KEYS = "peer-keys";
   private static final String NODE_TOKEN = "node.token";
-  private static final String SETTINGS = "config/application.properties";
   private static final String CLIENT = "client.env";
   private static final String SHARED_NAMES = "shared-names";
   private static final String UNIT = "trefoil.service";
@@ -64,7 +66,11 @@ final class ClusterFolder {
   }
 
   /// Writes it for a new cluster.
-  void create(String cluster, List<ClusterNode> nodes, List<String> sharedNames)
+  void create(
+      String cluster,
+      List<ClusterNode> nodes,
+      List<String> sharedNames,
+      List<SharedSetting> settings)
       throws IOException {
     String seeds = new ClusterLayout(nodes).seeds("").value();
     createWhole(
@@ -93,12 +99,18 @@ final class ClusterFolder {
           Files.createDirectory(folder.resolve("nodes"), OwnerOnly.FOLDER);
           var draft = new ClusterFolder(folder, days);
           draft.share(sharedNames);
+          draft.set(settings);
           draft.add(nodes);
         });
   }
 
   /// Gives all nodes, also later ones, these settings.
   void set(List<SharedSetting> settings) throws IOException {
+    Map<ClusterNode, String> texts = texts();
+    for (SharedSetting setting : settings) {
+      texts.replaceAll((node, text) -> setting.shifted(node.place()).in(text));
+    }
+    NodeFiles.check(texts(), texts);
     for (SharedSetting setting : settings) {
       set(setting);
     }
@@ -126,9 +138,31 @@ final class ClusterFolder {
   /// Writes the folders of more nodes.
   void add(List<ClusterNode> nodes) throws IOException {
     List<SharedSetting> shared = sharedSettings();
+    Map<ClusterNode, String> texts = texts();
     for (ClusterNode node : nodes) {
-      createWhole(nodeFolder(node), folder -> fill(folder, node, shared));
+      texts.put(node, textFor(node, shared));
     }
+    NodeFiles.check(texts(), texts);
+    for (ClusterNode node : nodes) {
+      createWhole(nodeFolder(node), folder -> fill(folder, node, texts.get(node)));
+    }
+  }
+
+  /// The file of settings of each node.
+  private Map<ClusterNode, String> texts() throws IOException {
+    Map<ClusterNode, String> texts = new LinkedHashMap<>();
+    for (ClusterNode node : layout().nodes()) {
+      texts.put(node, TextFile.read(nodeFolder(node).resolve(SETTINGS)));
+    }
+    return texts;
+  }
+
+  private String textFor(ClusterNode node, List<SharedSetting> shared) throws IOException {
+    String common = TextFile.read(path.resolve(COMMON));
+    for (SharedSetting setting : shared) {
+      common = setting.shifted(node.place()).in(common);
+    }
+    return common.strip() + "\n\n# This node.\n" + node.settings();
   }
 
   /// The common settings, and those that an operator has added to every node's file.
@@ -187,17 +221,13 @@ final class ClusterFolder {
     return stale;
   }
 
-  private void fill(Path folder, ClusterNode node, List<SharedSetting> shared) throws IOException {
+  private void fill(Path folder, ClusterNode node, String settings) throws IOException {
     for (String name : SHARED) {
       Files.createLink(folder.resolve(name), path.resolve(name));
     }
     certify(folder, node);
     Files.createDirectory(folder.resolve(SETTINGS).getParent(), OwnerOnly.FOLDER);
-    String common = TextFile.read(path.resolve(COMMON));
-    for (SharedSetting setting : shared) {
-      common = setting.shifted(node.place()).in(common);
-    }
-    write(folder.resolve(SETTINGS), common.strip() + "\n\n# This node.\n" + node.settings());
+    write(folder.resolve(SETTINGS), settings);
     write(
         folder.resolve(CLIENT),
         """

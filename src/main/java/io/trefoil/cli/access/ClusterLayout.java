@@ -20,21 +20,13 @@ record ClusterLayout(List<ClusterNode> nodes) {
 
   /// The nodes for more machines.
   ///
-  /// @throws CommandFailedException if a name or an address is taken, or if one machine would hold
-  ///   two replicas of a key
+  /// @throws CommandFailedException if a name or an address is taken
   List<ClusterNode> place(List<ClusterHost> hosts, int nodesPerMachine) {
     List<ClusterNode> all = new ArrayList<>(nodes);
     for (ClusterHost host : hosts) {
       List<ClusterNode> added = ClusterNode.on(host, nodesPerMachine);
       all.forEach(other -> added.forEach(node -> requireApart(node, other)));
       all.addAll(added);
-    }
-    long machines = all.stream().map(node -> node.host().address()).distinct().count();
-    if (nodesPerMachine > 1 && machines < REPLICAS) {
-      throw wrong(
-          ("--nodes-per-machine needs at least %d machines, one for each replica of a key, but the"
-                  + " cluster would have %d")
-              .formatted(REPLICAS, machines));
     }
     return all.subList(nodes.size(), all.size());
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.IntStream;
 
-/// One node and its place. Its zone is its machine, so that the replicas of a key are on different
-/// machines.
+/// One node and its place. Its settings name its machine, so that the replicas of a key are on
+/// different machines, also after an operator has changed the zones.
 ///
 /// @param name the node's name, which is also that of its folder
 record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) {
@@ -33,9 +33,11 @@ record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) 
   /// @throws NumberFormatException if a port is not a number
   static ClusterNode read(String name, Properties settings) {
     var own = ClusterHost.parse(name + "=" + settings.getProperty("trefoil.peer.advertise", ""));
-    // An operator may have changed the zone to a rack, which is not the machine's name.
+    // In a file without the machine, the zone names it, unless an operator has changed that.
     String stem = name.replaceFirst("-[0-9]+$", "");
-    String machine = stem.equals(settings.getProperty("trefoil.node.zone")) ? stem : name;
+    String named =
+        settings.getProperty("trefoil.node.machine", settings.getProperty("trefoil.node.zone"));
+    String machine = stem.equals(named) ? stem : name;
     return new ClusterNode(
         name,
         new ClusterHost(machine, own.address()),
@@ -49,7 +51,8 @@ record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) 
     String own =
         """
         trefoil.node.name=%s
-        trefoil.node.zone=%s
+        trefoil.node.machine=%s
+        trefoil.node.zone=%<s
         trefoil.peer.advertise=%s
         trefoil.peer.port=%s
         quarkus.http.port=%s

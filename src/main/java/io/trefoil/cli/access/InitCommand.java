@@ -210,8 +210,7 @@ public final class InitCommand extends ResultCommand {
           "%s has a context '%s'; choose another --name, or delete its lines"
               .formatted(contexts, name));
     }
-    folder.create(name, nodes, sharedNames);
-    folder.set(shared);
+    folder.create(name, nodes, sharedNames, shared);
     addContext(folder);
     if (nodes.size() < ClusterLayout.REPLICAS) {
       console.message("with fewer than three nodes, the cluster survives no failure");

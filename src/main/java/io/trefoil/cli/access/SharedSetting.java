@@ -24,10 +24,13 @@ record SharedSetting(String key, String value) {
 
   private static final Set<String> PORTS = Set.of("trefoil.resp.port", "trefoil.health-port");
 
+  private static final Set<String> NEEDED =
+      Set.of("trefoil.peer.keys-file", "trefoil.security.tokens", "trefoil.tls.cert");
+
   private static final String PORT = "[1-9][0-9]{0,4}";
   private static final int MAX_PORT = 65_536 - ClusterNode.MAX_PER_MACHINE;
 
-  /// Reads `KEY=VALUE`. Of the values, only ports are checked.
+  /// Reads `KEY=VALUE`.
   ///
   /// @throws CommandFailedException if it is malformed, or not a setting that nodes can share
   static SharedSetting parse(String text) {
@@ -41,6 +44,9 @@ record SharedSetting(String key, String value) {
     }
     if (setting.isOwn()) {
       throw wrong("cannot change " + setting.key + ", which 'trefoil init' chooses");
+    }
+    if (setting.value.isEmpty() && NEEDED.contains(setting.key)) {
+      throw wrong("cannot remove " + setting.key + ", without which the cluster would not work");
     }
     if (PORTS.contains(setting.key)
         && !setting.value.isEmpty()

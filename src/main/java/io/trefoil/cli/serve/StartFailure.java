@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /// Explains why a node did not start. Errors in the settings and problems of the machine are
 /// explained in one message each. Only a defect is printed with its stack trace.
-final class StartFailure {
+public final class StartFailure {
 
   private static final String DEFECT = "the node did not start because of a defect";
 
@@ -91,7 +91,8 @@ final class StartFailure {
         + " is used by another program; choose another port with --http-port (quarkus.http.port)";
   }
 
-  private static List<String> problems(ConfigValidationException error) {
+  /// The messages of the configuration library, made shorter and simpler.
+  public static List<String> problems(ConfigValidationException error) {
     List<String> all = new ArrayList<>();
     for (int i = 0; i < error.getProblemCount(); i++) {
       all.add(simplify(error.getProblem(i).getMessage()));
@@ -99,7 +100,6 @@ final class StartFailure {
     return all;
   }
 
-  /// A message of the configuration library, made shorter and simpler.
   private static String simplify(String message) {
     String text = NOISE.matcher(message).replaceAll("");
     Matcher value = WRONG_VALUE.matcher(text);

@@ -49,21 +49,30 @@ final class SettingsFile {
   ///
   /// @throws InvalidSettingException with the line, if one is wrong; or if the file cannot be read
   SettingsFile(Path path) {
+    this(path, textOf(path));
+  }
+
+  /// Reads the text that a file has, or will have.
+  SettingsFile(Path path, String text) {
     this.path = path;
-    try {
-      text = TextFile.read(path);
-      List<String> lines = text.lines().toList();
-      for (int i = 0; i < lines.size(); i++) {
-        int number = i + 1;
-        String line = lines.get(i);
-        if (visible(line).isEmpty() || "#!".indexOf(visible(line).charAt(0)) >= 0) {
-          continue;
-        }
-        while (CONTINUED.matcher(line).find() && i + 1 < lines.size()) {
-          line = line.substring(0, line.length() - 1) + lines.get(++i).stripLeading();
-        }
-        add(line, number);
+    this.text = text;
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      int number = i + 1;
+      String line = lines.get(i);
+      if (visible(line).isEmpty() || "#!".indexOf(visible(line).charAt(0)) >= 0) {
+        continue;
       }
+      while (CONTINUED.matcher(line).find() && i + 1 < lines.size()) {
+        line = line.substring(0, line.length() - 1) + lines.get(++i).stripLeading();
+      }
+      add(line, number);
+    }
+  }
+
+  private static String textOf(Path path) {
+    try {
+      return TextFile.read(path);
     } catch (IOException e) {
       throw new InvalidSettingException(path.toString(), "cannot be read: " + FileErrors.reason(e));
     }
@@ -80,11 +89,11 @@ final class SettingsFile {
     return number == null ? message : message.replaceFirst("\\.?$", "") + where(number) + ".";
   }
 
-  private void add(String line, int number) throws IOException {
+  private void add(String line, int number) {
     var parsed = new Properties();
     try {
       parsed.load(new StringReader(line));
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException | IOException _) {
       throw wrong("A line", "has a single backslash; write it twice", number);
     }
     for (String typed : parsed.stringPropertyNames()) {

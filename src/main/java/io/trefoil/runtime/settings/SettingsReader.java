@@ -1,6 +1,9 @@
 package io.trefoil.runtime.settings;
 
+import io.quarkus.runtime.configuration.DurationConverter;
+import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import io.trefoil.core.machine.Now;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.Growth;
@@ -21,8 +24,10 @@ import io.trefoil.wire.packet.ClusterKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /// Checks the settings and converts them into a [NodeConfiguration]. An invalid value is refused
@@ -53,14 +58,9 @@ public final class SettingsReader {
   /// @param pool the memory that the node shares with its ports
   /// @throws InvalidSettingException for the first invalid value
   public NodeConfiguration read(HttpPort http, MemoryPool pool) {
+    checkValues();
     LiveSetting<ClusterKeys> keys = keys();
     exposure = new Exposure(settings, machine, keys.get(), http.hasProvider());
-    for (String key : List.of("quarkus.http.port", "quarkus.http.ssl-port")) {
-      new Setting(key, false, "0", "65535").check(config);
-    }
-    Setting.ALL.forEach(setting -> setting.check(config));
-    checkTracing();
-    new SecurityCheck(config, settings).check();
     exposure.check(http.host(), seeds());
     exposure.log();
     MemoryPlan memory = MemoryPlan.ofThisProcess(config);
@@ -68,7 +68,7 @@ public final class SettingsReader {
         node(http, pool),
         new FixedSettings(settings.cluster().partitions(), settings.ring().virtualNodes()),
         listen(),
-        settings.cluster().discovery().map(text -> parse("trefoil.cluster.discovery", text)),
+        discovery(),
         keys,
         settings.peer().cipher(),
         settings.node().dataDir(),
@@ -78,6 +78,51 @@ public final class SettingsReader {
         settings.recovery().acceptOldDisks(),
         settings.operationsLog(),
         memory);
+  }
+
+  /// Checks a node's file of settings as the node would, as far as that needs neither its machine
+  /// nor other files. A file with `${...}` may depend on the node's environment, so only its syntax
+  /// is checked.
+  ///
+  /// @param path for messages
+  /// @throws InvalidSettingException for the first invalid line
+  /// @throws io.smallrye.config.ConfigValidationException for values of the wrong type
+  public static void checkFile(Path path, String text) {
+    Map<String, String> values = new SettingsFile(path, text).values();
+    if (values.values().stream().anyMatch(value -> value.contains("${"))) {
+      return;
+    }
+    SmallRyeConfig config =
+        new SmallRyeConfigBuilder()
+            .withCustomizers(new HttpDefaults())
+            .withConverter(Duration.class, 300, new DurationConverter())
+            .withConverter(Boolean.class, 300, SettingsSource::toBoolean)
+            .withSources(new PropertiesConfigSource(values, path.toString(), 260))
+            .withMapping(TrefoilSettings.class)
+            .build();
+    new SettingsReader(config, new LocalHost()).checkValues();
+  }
+
+  private void checkValues() {
+    if (settings.peer().keysFile().isPresent()
+        && !settings.peer().keys().equals(List.of(ClusterKeys.UNENCRYPTED))) {
+      throw new InvalidSettingException(
+          "trefoil.peer.keys-file", "and trefoil.peer.keys are both set; use one of them");
+    }
+    for (String key : List.of("quarkus.http.port", "quarkus.http.ssl-port")) {
+      new Setting(key, false, "0", "65535").check(config);
+    }
+    Setting.ALL.forEach(setting -> setting.check(config));
+    checkTracing();
+    new SecurityCheck(config, settings).check();
+    var _ =
+        MemoryPlan.size(
+            config.getOptionalValue(MemoryPlan.KEY, String.class), OptionalLong.empty());
+    var _ = List.of(partitions(), replication(), policy(), discovery());
+  }
+
+  private Optional<Address> discovery() {
+    return settings.cluster().discovery().map(text -> parse("trefoil.cluster.discovery", text));
   }
 
   private NodeSettings node(HttpPort http, MemoryPool pool) {
@@ -185,10 +230,6 @@ public final class SettingsReader {
   private LiveSetting<ClusterKeys> keys() {
     List<String> given = settings.peer().keys();
     Optional<Path> file = settings.peer().keysFile();
-    if (file.isPresent() && !given.equals(List.of(ClusterKeys.UNENCRYPTED))) {
-      throw new InvalidSettingException(
-          "trefoil.peer.keys-file", "and trefoil.peer.keys are both set; use one of them");
-    }
     if (file.isPresent()) {
       return LiveSetting.ofFile("trefoil.peer.keys-file", file.get(), this::requireKey);
     }

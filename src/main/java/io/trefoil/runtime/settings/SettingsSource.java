@@ -66,7 +66,7 @@ public final class SettingsSource extends AbstractLocationConfigSourceLoader
   }
 
   /// Null stands for no value.
-  private static Boolean toBoolean(String text) {
+  static Boolean toBoolean(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "" -> null;
       case "true", "yes", "on", "1" -> true;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -227,6 +228,51 @@ class InitCommandTest {
         "StateDirectory=trefoil-a-2\n",
         "WorkingDirectory=/var/lib/trefoil-a-2\n");
     assertEquals(2, init("--add=a=10.0.0.9"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "trefoil.storage.sync=alway | trefoil.storage.sync",
+        "trefoil.lease=10 minutes | trefoil.lease",
+        "trefoil.resp.timeout=5m | between",
+        "trefoil.resp.flush-all=ture | trefoil.resp.flush-all",
+        "trefoil.memory=100M | at least",
+        "trefoil.cluster.partitions=100 | power of two",
+        "trefoil.eviction-delay=5s | longer than trefoil.lease",
+        "trefoil.node.data-dir=~/data | only a shell",
+        "trefoil.security.client-certificates=required | trefoil.tls.client-ca",
+        "trefoil.peer.keys-file= | cannot remove",
+        "trefoil.resp.port=8443 | would both be 8443",
+        "trefoil.health-port=7399 | would both be 7400",
+        "trefoil.node.data-dir=/data | would both be /data",
+        "trefoil.cluster.replication=5 | at least 5 machines"
+      })
+  @Tag("slow")
+  void aSettingWithWhichANodeWouldFailIsNotWritten(String setting, String cause)
+      throws IOException {
+    assertEquals(2, init(HOSTS, "--nodes-per-machine=2", "--set=" + setting));
+    assertTrue(captured.err().contains(cause), captured.err());
+    assertFalse(Files.exists(home.resolve("cluster")));
+
+    assertEquals(0, init(HOSTS, "--nodes-per-machine=2"), captured.err());
+    String before = text("nodes/a-1/config/application.properties");
+    assertEquals(2, init("--set=trefoil.operations-log=true", "--set=" + setting));
+    assertEquals(before, text("nodes/a-1/config/application.properties"));
+  }
+
+  @Test
+  void aNodeKeepsItsMachineWhenItsZoneIsRenamed() throws IOException {
+    assertEquals(0, init(HOSTS, "--nodes-per-machine=2"), captured.err());
+    String file = "nodes/c-2/config/application.properties";
+    Files.writeString(
+        home.resolve("cluster").resolve(file), text(file).replace("zone=c", "zone=east"));
+
+    assertHas(file, "trefoil.node.machine=c\n");
+    assertEquals(0, init("--remove=c"), captured.err());
+    assertFalse(Files.exists(home.resolve("cluster").resolve(file)));
+    assertEquals(0, init("--set=trefoil.cluster.await-restore=true"), "two machines are left");
   }
 
   @Test
