@@ -91,7 +91,9 @@ public final class Caller {
     this.isCurrent = isCurrent;
     this.log = log;
     String named = realm == Realm.PROVIDER ? name() + " of the identity provider" : name();
-    this.client = name().isEmpty() ? ClientNetwork.of(origin.address()) : named;
+    boolean isOfOpenNode =
+        name().isEmpty() || realm == Realm.ANONYMOUS && rights.equals(ClientRights.ALL);
+    this.client = isOfOpenNode ? ClientNetwork.of(origin.address()) : named;
   }
 
   private Caller(Caller whole, boolean isInParts, boolean isRestoring) {
@@ -170,7 +172,7 @@ public final class Caller {
   }
 
   /// The name under which limits count this caller. Callers with the same token name and realm are
-  /// one client. So are callers without a name that come from the same [ClientNetwork].
+  /// one client. At a node without tokens, so are callers that come from the same [ClientNetwork].
   public String client() {
     return client;
   }

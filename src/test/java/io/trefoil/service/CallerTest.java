@@ -70,6 +70,15 @@ class CallerTest {
   }
 
   @Test
+  void atANodeWithoutTokensEachAddressOfItsOwnMachineIsAClient() {
+    var origin = new Caller.Origin(SocketAddress.inetSocketAddress(50_000, "127.0.0.2"), () -> "");
+
+    assertEquals(
+        "127.0.0.2",
+        new Caller(Realm.ANONYMOUS, ClientRights.ALL, origin, () -> true, null).client());
+  }
+
+  @Test
   void aUserOfAProviderDoesNotShareTheLimitsOfATokenWithItsName() {
     var rights = new ClientRights("shop", List.of());
 
