@@ -57,6 +57,42 @@ class JavaTransactionsTest {
     store.close();
   }
 
+  public record Card(String id) {}
+
+  public record Wallet(List<Card> cards) {}
+
+  @Test
+  void valuesThatSwapTheirKeysTakeTheirUnknownFieldsAlong() {
+    store.put(a, "{\"id\":\"1\",\"token\":\"A\"}");
+    store.put(b, "{\"id\":\"2\",\"token\":\"B\"}");
+    List<String> swapped = List.of(text(b), text(a));
+
+    store.transaction(
+        tx -> {
+          Card first = tx.get(a, Card.class).orElseThrow();
+          tx.put(a, tx.get(b, Card.class).orElseThrow());
+          tx.put(b, first);
+          return "swapped";
+        });
+
+    assertEquals(swapped, List.of(text(a), text(b)));
+  }
+
+  @Test
+  void aSecondReadOfAKeyDoesNotDisownTheObjectsOfTheFirst() {
+    store.put(a, "{\"cards\":[{\"id\":\"1\",\"token\":\"A\"}]}");
+
+    store.transaction(
+        tx -> {
+          Wallet first = tx.get(a, Wallet.class).orElseThrow();
+          var _ = tx.get(a, Wallet.class);
+          tx.put(a, new Wallet(List.of(first.cards.getFirst(), new Card("2"))));
+          return "added";
+        });
+
+    assertEquals("{\"cards\":[{\"id\":\"1\",\"token\":\"A\"},{\"id\":\"2\"}]}", text(a));
+  }
+
   @Test
   void operationsSeeEarlierOnesAndAnAbsentKeyIsNoFailure() {
     List<Outcome<Object>> outcomes =

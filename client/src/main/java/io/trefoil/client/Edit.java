@@ -2,20 +2,24 @@ package io.trefoil.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.trefoil.client.http.KeyPath;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A stored value that was read as an object, so that a changed object can be written back. */
 final class Edit<T> {
   private static final String COLLECTION = "application/vnd.trefoil.";
+  private static final Pattern SCORE =
+      Pattern.compile("(?i)\"[+-]?(inf|(\\d+\\.?\\d*|\\.\\d+)(e[+-]?\\d+)?)\"");
 
   /** The ways to merge, of which the first counts whose result reads back as the new object. */
   private enum Attempt {
@@ -61,6 +65,19 @@ final class Edit<T> {
     return current.equals(lastWritten) ? this : new Edit<>(codec, key, current, type);
   }
 
+  /** Whether it is the very object that was read, and no number or text, which have no identity. */
+  boolean hasRead(Object next) {
+    return object == next && view != null && !view.sources().isEmpty();
+  }
+
+  /** Whether an object has parts of the one that was read. */
+  boolean sharesPartsWith(Object next) {
+    Set<Object> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+    parts.addAll(view == null ? List.of() : view.sources().values());
+    return !parts.isEmpty()
+        && codec.trace(next).sources().values().stream().anyMatch(parts::contains);
+  }
+
   /** Whether an object may be the next state of the one that was read. */
   boolean fits(Object next) {
     return codec.rawClass(type).isInstance(next)
@@ -84,8 +101,8 @@ final class Edit<T> {
           switch (next) {
             case Value given -> given;
             case byte[] bytes when isPlain -> Value.of(bytes, stored.contentType());
-            case String text when isPlain -> stored.withUtf8(KeyPath.utf8(text));
-            default -> stored.withUtf8(merge(codec.trace(next)));
+            case String text when isPlain -> stored.withText(text);
+            default -> Value.of(merge(codec.trace(next)), stored.contentType());
           };
       if (value != next && stored.contentType().startsWith(COLLECTION) && !value.equals(stored)) {
         requireCollection(codec.parse(value.bytes()));
@@ -103,7 +120,7 @@ final class Edit<T> {
    */
   private byte[] merge(ValueCodec.Traced next) throws IOException {
     ValueCodec.Traced before = view != null ? view : codec.trace(object);
-    byte[] json = stored.utf8();
+    byte[] json = stored.bytes();
     if (Arrays.equals(json, before.json())) {
       return next.json();
     }
@@ -151,13 +168,17 @@ final class Edit<T> {
       isValid &=
           strings.size() == (hasPairs ? 2 : 1)
               && strings.stream().allMatch(Edit::isRedisString)
+              && (!kind.equals("zset") || SCORE.matcher(strings.getLast().text()).matches())
               && (members.add(strings.getFirst().text()) || kind.equals("list"));
     }
     if (!isValid) {
       throw new IOException(
           "a Redis %s needs one or more %sstrings%s. To empty it, delete the key"
               .formatted(
-                  kind, hasPairs ? "pairs of " : "", kind.equals("list") ? "" : ", none repeated"));
+                  kind,
+                  hasPairs ? "pairs of " : "",
+                  (kind.equals("list") ? "" : ", none repeated")
+                      + (kind.equals("zset") ? ", with numbers as scores" : "")));
     }
   }
 

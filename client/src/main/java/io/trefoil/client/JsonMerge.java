@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  * ({@code now}) with the view that the function got ({@code was}; see {@link StoredParts}).
  *
  * <p>A value that is equal in both keeps its stored text. That is always safe, because the class
- * reads the same from it. A field that the class does not know stays only in an object that is
- * certainly the stored one: the top object, a Java object that the function has passed on, or the
- * value of an unchanged field of these. Any other object may be an edited copy or a replacement,
- * and nothing tells which. So the merge fails if the object that it displaces has an unknown field,
- * or if it was added while such an object was removed.
+ * reads the same from it. So does a value that leaves one place and appears at another. A field
+ * that the class does not know stays only in an object that is certainly the stored one: the top
+ * object, a Java object that the function has passed on, or the value of an unchanged field of
+ * these. Any other object may be an edited copy or a replacement, and nothing tells which. So the
+ * merge fails if the object that it displaces has an unknown field, or if it was added while such
+ * an object was removed.
  */
 final class JsonMerge {
   private final StoredParts stored;
@@ -40,7 +42,14 @@ final class JsonMerge {
   private boolean hasAddedObject;
   private final Deque<String> path = new ArrayDeque<>();
 
-  private JsonMerge(StoredParts stored, boolean addsDefaults) {
+  /** The parts of the view whose stored text is in the result. */
+  private final Set<JsonPart> kept = new HashSet<>();
+
+  /** The stored texts of the values that have left their places, by their text in the view. */
+  private final Map<String, Set<String>> moved;
+
+  private JsonMerge(StoredParts stored, boolean addsDefaults, Map<String, Set<String>> moved) {
+    this.moved = moved;
     this.stored = stored;
     this.addsDefaults = addsDefaults;
   }
@@ -51,13 +60,39 @@ final class JsonMerge {
    */
   static String of(StoredParts stored, JsonPart was, JsonPart now, boolean addsDefaults)
       throws IOException {
-    var merge = new JsonMerge(stored, addsDefaults);
-    merge.findPassedOn(now);
-    String json = merge.write(was, now, true);
-    for (JsonPart old : merge.hasAddedObject ? merge.removed : List.<JsonPart>of()) {
-      merge.requireNothingHidden(old, false); // The added object may be its edited copy.
+    var first = new JsonMerge(stored, addsDefaults, Map.of());
+    String json = first.merge(was, now);
+    Map<String, Set<String>> moved = new HashMap<>();
+    first.findLeft(was, moved);
+    moved.entrySet().removeIf(each -> each.getValue().equals(Set.of(each.getKey())));
+    return moved.isEmpty() ? json : new JsonMerge(stored, addsDefaults, moved).merge(was, now);
+  }
+
+  private String merge(JsonPart was, JsonPart now) throws IOException {
+    findPassedOn(now);
+    String json = write(was, now, true);
+    for (JsonPart old : hasAddedObject ? removed : List.<JsonPart>of()) {
+      requireNothingHidden(old); // The added object may be its edited copy.
     }
     return json;
+  }
+
+  private void findLeft(JsonPart view, Map<String, Set<String>> found) {
+    if (kept.contains(view) || stored.of(view) == MISSING) {
+      return;
+    }
+    view.parts.forEach(part -> findLeft(part, found));
+    if (!view.isObject() && !view.isArray() && !view.text().equals("null")) {
+      found.computeIfAbsent(view.text(), _ -> new HashSet<>()).add(stored.of(view).text());
+    }
+  }
+
+  private String spelling(JsonPart value) throws IOException {
+    Set<String> texts = moved.getOrDefault(value.text(), Set.of(value.text()));
+    if (texts.size() > 1) {
+      throw lost("the difference between the stored values " + new TreeSet<>(texts));
+    }
+    return texts.iterator().next();
   }
 
   private void findPassedOn(JsonPart now) {
@@ -85,15 +120,16 @@ final class JsonMerge {
     if (now.text().equals("null")) {
       removed.add(was);
     } else if (!(isEqual && isSame)) {
-      requireNothingHidden(was, false);
+      requireNothingHidden(was);
     }
     if (isEqual) {
+      kept.add(was);
       return stored.of(was).text();
     }
     hasAddedObject |= now.isObject();
     return now.isObject()
         ? object(MISSING, now, false)
-        : now.isArray() ? array(MISSING, now, false) : now.text();
+        : now.isArray() ? array(MISSING, now, false) : spelling(now);
   }
 
   private boolean isAlike(JsonPart was, JsonPart now) {
@@ -200,7 +236,7 @@ final class JsonMerge {
     pair(
         now, gone, displaced, i -> was.parts.size() == now.parts.size() ? was.element(i) : MISSING);
     for (JsonPart old : hasNewObjects ? gone : Set.<JsonPart>of()) {
-      requireNothingHidden(old, true); // Here its edited copy could lose digits too.
+      requireNothingHidden(old);
     }
     removed.addAll(gone);
     return displaced;
@@ -231,9 +267,8 @@ final class JsonMerge {
     return text;
   }
 
-  private void requireNothingHidden(JsonPart was, boolean withDigits) throws IOException {
-    Optional<String> hidden =
-        stored.hiddenIn(was, part -> part != was && passedOn.contains(part), withDigits);
+  private void requireNothingHidden(JsonPart was) throws IOException {
+    Optional<String> hidden = stored.hiddenIn(was, part -> part != was && passedOn.contains(part));
     if (hidden.isPresent()) {
       throw lost(hidden.get());
     }

@@ -48,7 +48,8 @@ final class JsonPart {
     try (JsonParser parser = mapper.createParser(json)) {
       boolean isJson = mapper.getFactory().getFormatName().equals("JSON");
       if (!isJson || parser.nextToken() == null || tokenStart(parser) < 0) {
-        throw new IOException("it is not JSON in the charset of its media type");
+        throw new IOException(
+            "only JSON in UTF-8 can be changed in place; use get, and put with ifVersion");
       }
       return new JsonPart(new String(json, ISO_8859_1)).read(parser, sources);
     }

@@ -3,7 +3,6 @@ package io.trefoil.client;
 import static io.trefoil.client.JsonPart.MISSING;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -61,9 +60,8 @@ final class StoredParts {
    * Describes something in the stored part that the view lacks.
    *
    * @param isKept tells which parts are safe, and need no search
-   * @param withDigits whether digits count too
    */
-  Optional<String> hiddenIn(JsonPart view, Predicate<JsonPart> isKept, boolean withDigits) {
+  Optional<String> hiddenIn(JsonPart view, Predicate<JsonPart> isKept) {
     JsonPart part = of(view);
     if (isKept.test(view)) {
       return Optional.empty();
@@ -71,26 +69,11 @@ final class StoredParts {
     if (isOpaque(view) && !part.parts.isEmpty() && (view.source != null || part.isObject())) {
       return Optional.of("parts that the class does not write back");
     }
-    if (withDigits && isRounded(part.text(), view.text())) {
-      return Optional.of("digits of " + part.text());
-    }
     return part.parts.stream()
         .filter(field -> part.isObject() && nameIn(view, field).isEmpty())
         .map(field -> "the unknown field '" + field.name + "'")
         .findFirst()
-        .or(
-            () ->
-                view.parts.stream()
-                    .flatMap(each -> hiddenIn(each, isKept, withDigits).stream())
-                    .findFirst());
-  }
-
-  private static boolean isRounded(String exact, String viewed) {
-    try {
-      return new BigDecimal(exact).compareTo(new BigDecimal(viewed)) != 0;
-    } catch (NumberFormatException _) {
-      return false;
-    }
+        .or(() -> view.parts.stream().flatMap(each -> hiddenIn(each, isKept).stream()).findFirst());
   }
 
   private void link(JsonPart view, JsonPart part) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class Transaction {
 
   /** The keys that the function has read, with the objects that it got, the latest first. */
   private final Map<String, Deque<Edit<?>>> edits = new HashMap<>();
+
+  private final IdentityHashMap<Object, Edit<?>> origins = new IdentityHashMap<>();
 
   private boolean isOver;
 
@@ -68,13 +71,15 @@ public final class Transaction {
   public <T> Optional<T> get(String key, Class<T> type) {
     Optional<Edit<T>> edit = get(key).map(value -> new Edit<>(store.codec, key, value, type));
     edit.ifPresent(requireNonNull(edits.get(key))::push);
+    edit.ifPresent(it -> origins.put(it.object, it));
     return edit.map(it -> it.object);
   }
 
   /**
    * Writes a value. If the function has read the key, the key keeps its expiry. If it has read the
    * key as this value's class, this is an {@link Trefoil#update(String,Class,Function) update},
-   * which changes only what differs. To replace everything, {@link #delete} the key first.
+   * which changes only what differs. An object that was read from another key keeps the JSON of
+   * that key. To replace everything, {@link #delete} the key first.
    */
   public void put(String key, Object value) {
     WriteOptions expiry = edits.containsKey(key) ? keptExpiry(key) : WriteOptions.defaults();
@@ -96,7 +101,11 @@ public final class Transaction {
 
   /** A key that was read without a class counts as read as text and as bytes. */
   private Value encode(String key, Object value) {
+    Edit<?> origin = origins.get(value);
     Deque<Edit<?>> earlier = edits.get(key);
+    if (origin != null && origin.hasRead(value) && (earlier == null || !earlier.contains(origin))) {
+      return origin.write(value); // It was read from another key, and takes its fields along.
+    }
     Value current = earlier == null ? null : get(key).orElse(null);
     if (earlier == null || current == null) {
       return store.encode(value);
@@ -107,9 +116,18 @@ public final class Transaction {
     return earlier.stream()
         .filter(edit -> edit.object == value)
         .findFirst()
-        .or(() -> earlier.stream().filter(edit -> edit.fits(value)).findFirst())
+        .or(() -> fitting(earlier, value))
         .map(edit -> edit.on(current).write(value))
         .orElseGet(() -> store.encode(value));
+  }
+
+  /** Of several reads of a key, that one counts from which the value has parts. */
+  private static Optional<Edit<?>> fitting(Deque<Edit<?>> earlier, Object value) {
+    List<Edit<?>> all = earlier.stream().filter(edit -> edit.fits(value)).toList();
+    return all.stream()
+        .filter(edit -> all.size() == 1 || edit.sharesPartsWith(value))
+        .findFirst()
+        .or(() -> all.stream().findFirst());
   }
 
   /** Deletes the key's value, if it has one. */

@@ -5,6 +5,11 @@ import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
 import io.trefoil.client.http.Problems;
 import io.trefoil.client.http.Transport;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
@@ -113,14 +118,28 @@ public final class Trefoil implements AutoCloseable {
    * }</pre>
    *
    * @throws IllegalArgumentException if the reference does not extend {@code TypeReference}
-   *     directly
+   *     directly, or has a type variable
    */
   @SuppressWarnings("unchecked") // The client never casts with it; see ValueCodec.typeOf.
   public static <T> Class<T> typeOf(TypeReference<T> type) {
     if (type.getClass().getSuperclass() != TypeReference.class) {
       throw new IllegalArgumentException("give the type as new TypeReference<...>() {}");
     }
+    if (hasVariable(type.getType())) {
+      throw new IllegalArgumentException(
+          type.getType().getTypeName() + " has a type variable, which is unknown at run time");
+    }
     return (Class<T>) type.getClass();
+  }
+
+  private static boolean hasVariable(Type type) {
+    return switch (type) {
+      case ParameterizedType generic ->
+          Stream.of(generic.getActualTypeArguments()).anyMatch(Trefoil::hasVariable);
+      case GenericArrayType array -> hasVariable(array.getGenericComponentType());
+      case WildcardType wildcard -> hasVariable(wildcard.getUpperBounds()[0]);
+      default -> type instanceof TypeVariable;
+    };
   }
 
   /**

@@ -106,17 +106,10 @@ public record Value(byte[] bytes, String contentType) {
     }
   }
 
-  /** The text in UTF-8, which must not be changed. */
-  byte[] utf8() throws IOException {
-    return knownCharset().equals(UTF_8) ? bytes : decoded().getBytes(UTF_8);
-  }
-
-  /** Another text, given in UTF-8, with this media type. */
-  Value withUtf8(byte[] text) throws IOException {
+  /** Another text with this media type. */
+  Value withText(String text) throws IOException {
     try {
-      return knownCharset().equals(UTF_8)
-          ? of(text, contentType)
-          : of(new String(text, UTF_8), contentType);
+      return of(text, contentType);
     } catch (IllegalArgumentException e) {
       throw new IOException("the charset of " + contentType + " lacks a character of the text", e);
     }

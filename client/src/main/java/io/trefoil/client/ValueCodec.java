@@ -119,7 +119,7 @@ final class ValueCodec {
               ? value
               : wanted == byte[].class
                   ? value.bytes()
-                  : wanted == String.class ? value.decoded() : read(value.utf8(), wanted));
+                  : wanted == String.class ? value.decoded() : read(value.bytes(), wanted));
     } catch (InvalidDefinitionException e) {
       throw new IllegalArgumentException(
           "Jackson cannot create a %s for '%s': %s"

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -138,7 +139,14 @@ class RoundTripTest extends StandIns {
     assertThrows(IllegalArgumentException.class, () -> Value.of("☘", latin.contentType()));
     assertEquals("☘", Value.of("☘".getBytes(UTF_16LE), "text/csv;charset=utf-16le").text());
     Value json = Value.of("[\"Åsa\"]".getBytes(ISO_8859_1), "application/json; charset=latin1");
-    assertEquals(List.of("Åsa"), read(store, json, List.class));
+    assertThrows(
+        MalformedValueException.class, () -> read(store, json, List.class), "JSON is UTF-8");
+  }
+
+  @Test
+  <T> void aTypeVariableIsRefused() {
+    assertThrows(
+        IllegalArgumentException.class, () -> Trefoil.typeOf(new TypeReference<List<T>>() {}));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.trefoil.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -135,11 +136,33 @@ class UpdatesTest extends StandIns {
         update(stored, Task.class, old -> old.with(0, old.next.with(2, null))));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'amount':1.123456789012345678",
+        "'due':[2027,3,1]",
+        "'at':'2027-03-01T00:30:00.000+01:00'",
+        "'by':17"
+      })
+  void anEditedCopyKeepsTheTextOfItsOtherFieldsAlthoughItsListChanges(String field) {
+    String stored = "[{'n':1},{'n':2," + field + "}]";
+    String written = update(stored, Task[].class, old -> new Task[] {old[1].with(3, null)});
+    assertTrue(written.contains(field) && written.contains("'n':3"), written);
+  }
+
   @Test
-  void digitsAreNotLostWhereAnElementCannotBeFollowed() {
-    String stored = "[{'n':1},{'n':2,'amount':1.123456789012345678}]";
+  void aMovedValueKeepsItsDigitsUnlessTheyAreInDoubt() {
+    String a = "1.123456789012345678";
+    assertEquals(
+        "{'b':" + a + "}",
+        change("{'a':" + a + "}", Map.class, old -> put(old, "b", old.remove("a"))));
     assertRefused(
-        "digits", () -> update(stored, Task[].class, old -> new Task[] {old[1].with(3, null)}));
+        "difference between",
+        () ->
+            update(
+                "[{'amount':" + a + "},{'amount':" + a + "9}]",
+                Task[].class,
+                old -> new Task[] {old[1].with(3, null)}));
   }
 
   @Test
@@ -300,19 +323,32 @@ class UpdatesTest extends StandIns {
     assertEquals("'ab'", update("'a'", Object.class, old -> old + "b"));
   }
 
+  /** JSON is UTF-8, whatever its media type says (RFC 8259). */
   @ParameterizedTest
-  @CsvSource({"application/json; charset=UTF-16,''", "application/json,\uFEFF"})
-  void jsonMayHaveAnotherCharsetOrAByteOrderMark(String type, String mark) {
+  @CsvSource({
+    "application/json; charset=ISO-8859-1,''",
+    "application/json; charset=utf8mb4,''",
+    "application/json,\uFEFF"
+  })
+  void jsonMayHaveAWrongCharsetOrAByteOrderMark(String type, String mark) {
     assertEquals(
-        Value.of("{\"x\":\"☘\",\"n\":2}", type),
+        Value.of("{\"x\":\"☘\",\"n\":2}".getBytes(UTF_8), type),
         update(
-            Value.of(mark + "{\"x\":\"☘\",\"n\":1}", type), Line.class, old -> new Line(null, 2)));
+            Value.of((mark + "{\"x\":\"☘\",\"n\":1}").getBytes(UTF_8), type),
+            Line.class,
+            old -> new Line(null, 2)));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"list|[]", "list|[1]", "set|[\"a\",\"a\"]", "hash|[[\"a\",\"1\"],[\"a\",\"2\"]]"})
+      value = {
+        "list|[]",
+        "list|[1]",
+        "zset|[[\"a\",\"x\"]]",
+        "set|[\"a\",\"a\"]",
+        "hash|[[\"a\",\"1\"],[\"a\",\"2\"]]"
+      })
   void aRedisCollectionStaysReadable(String kind, String next) {
     Value stored = Value.of("[\"b\"]", "application/vnd.trefoil." + kind + "+json");
     List<?> result =
