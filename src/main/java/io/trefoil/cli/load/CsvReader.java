@@ -32,6 +32,9 @@ final class CsvReader extends DocumentReader {
   /// The next row, if it has been read already.
   private List<String> ahead = List.of();
 
+  /// The last line that has looked like a header.
+  private long doubted;
+
   /// Reads the header.
   ///
   /// @param head the beginning of the file, which `in` still has
@@ -61,7 +64,11 @@ final class CsvReader extends DocumentReader {
       return Optional.of(new RecordLine.Skipped(number, "it repeats the header"));
     }
     JsonNode document = documentOf(cells);
-    if (TOTAL.matcher(document.path(layout.field()).asText()).matches() && isLastRow()) {
+    String key = document.path(layout.field()).asText();
+    if (key.equalsIgnoreCase(layout.field())) {
+      doubtHeader();
+    }
+    if (TOTAL.matcher(key).matches() && isLastRow()) {
       doubts.raise("line %d looks like a total".formatted(number), "remove it");
     }
     return Optional.of(recordOf(document, layout));
@@ -79,11 +86,18 @@ final class CsvReader extends DocumentReader {
       return true;
     }
     if (sorted(names).equals(sortedNames)) {
+      doubtHeader();
+    }
+    return false;
+  }
+
+  private void doubtHeader() throws IOException {
+    if (doubted != number) {
+      doubted = number;
       doubts.raise(
           "line %d looks like a second header".formatted(number),
           "if it is one, load each part as a file of its own");
     }
-    return false;
   }
 
   private static List<String> named(List<String> names) {

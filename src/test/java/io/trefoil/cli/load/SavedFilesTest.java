@@ -75,6 +75,7 @@ class SavedFilesTest {
         "'id,name\n1,a\nID,Name\n2,b\n' | ID",
         "'id,name\n1,a\nName,Id\n2,b\n' | Name",
         "'id,,name\n1,,a\nid,name,\n2,,b\n' | id",
+        "'id,name\n1,a\nid,city\n2,b\n' | id",
         "'id\n1\nid\n2\n'               | id",
         "'id,n\n1,2\nTotal,2\n,\n'      | Total"
       })
