@@ -305,7 +305,7 @@ final class Findings {
             "A node sets its store aside when it was given up, or after damage. The store may have the only copy of some writes.",
             "To get the values out, run 'trefoil recovery dump DATA_DIR/set-aside/N' on the machine of %s, for each folder N there."
                     .formatted(MemberNames.of(names))
-                + " When you need them no more, remove set-aside and restart the node.");
+                + " When you need them no more, delete the folder set-aside.");
   }
 
   private Optional<Finding> forced(Duration within) {

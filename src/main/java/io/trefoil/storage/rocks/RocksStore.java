@@ -199,6 +199,7 @@ public final class RocksStore implements Store {
   }
 
   private void check() throws RocksDBException, IOException {
+    hasSetAside = Files.exists(directory.setAsideFolder()); // An operator may have deleted it.
     database.checkBackgroundWork();
     manifest.update(database.db());
   }
