@@ -96,7 +96,7 @@ class CommandRunnerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"council, force", "lab, traces", "recovery, 'list, export, discard'"})
+  @CsvSource({"council, force", "lab, traces", "recovery, 'list, export, discard, dump'"})
   void aCommandThatOnlyGroupsOthersNamesThem(String group, String commands) {
     assertEquals(2, captured.run(group));
     assertTrue(captured.err().contains("a command is missing: " + commands + "\n"), captured.err());

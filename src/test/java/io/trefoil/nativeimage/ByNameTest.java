@@ -42,12 +42,16 @@ class ByNameTest {
           // Registered by LuaLibraryFeature.
           "lua.LuaLibrary.packaged -> Class.getResourceAsStream",
           // An application registers its own classes. The command line stores no objects.
+          "client.Trefoil.hasVariable -> GenericArrayType.getGenericComponentType",
+          "client.Trefoil.hasVariable -> ParameterizedType.getActualTypeArguments",
+          "client.Trefoil.hasVariable -> WildcardType.getUpperBounds",
           "client.ValueCodec.read -> ObjectReader.readValue",
           "client.ValueCodec.trace -> ObjectMapper.writeValue",
           "client.ValueCodec.typeOf -> ParameterizedType.getActualTypeArguments",
           "client.ValueCodec.viewOf -> ObjectMapper.writeValueAsBytes",
           // Only for a message.
           "client.MalformedValueException.<init> -> Type.getTypeName",
+          "client.Trefoil.typeOf -> Type.getTypeName",
           "client.ValueCodec.decode -> Type.getTypeName",
           "client.ValueCodec.encode -> ObjectMapper.writeValueAsBytes",
           // UTF-8 or UTF-16, which every native executable has.

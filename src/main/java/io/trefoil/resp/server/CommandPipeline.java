@@ -15,7 +15,7 @@ import io.trefoil.resp.RespTransaction;
 import io.trefoil.resp.Session;
 import io.trefoil.resp.SizeReports;
 import io.trefoil.resp.codec.ReceivedCommand;
-import io.trefoil.resp.server.OpenCommand.State;
+import io.trefoil.resp.server.PendingCommand.State;
 import io.trefoil.runtime.settings.RespSettings;
 import io.trefoil.service.problem.OutcomeProblems;
 import java.time.Duration;
@@ -70,13 +70,13 @@ final class CommandPipeline {
   private final ReplyClock clock;
   private final Executor loop;
   private final boolean isPerKey;
-  private final Deque<OpenCommand> open = new ArrayDeque<>(2);
+  private final Deque<PendingCommand> open = new ArrayDeque<>(2);
   private final List<Key> running = new ArrayList<>();
 
   private Phase phase = Phase.READING;
 
   /// The command whose time the clock shows.
-  private OpenCommand timed;
+  private PendingCommand timed;
 
   private boolean wasReplyLarge;
   private int underWay;
@@ -101,7 +101,7 @@ final class CommandPipeline {
 
   /// Whether it takes another command now.
   boolean hasRoom() {
-    OpenCommand last = open.peekLast();
+    PendingCommand last = open.peekLast();
     return last == null
         || bytes < WINDOW_BYTES
             && switch (last.state) {
@@ -138,7 +138,7 @@ final class CommandPipeline {
   }
 
   void add(ReceivedCommand received, long arrivedNanos) {
-    var entry = new OpenCommand(received, arrivedNanos);
+    var entry = new PendingCommand(received, arrivedNanos);
     open.add(entry);
     bytes += received.bytes();
     uncountedBytes += received.uncountedBytes();
@@ -172,7 +172,7 @@ final class CommandPipeline {
   /// Hands over the replies that are next in order.
   void drain(ReplyOutbox outbox) {
     while (!open.isEmpty() && open.getFirst().hasEnded()) {
-      OpenCommand done = open.remove();
+      PendingCommand done = open.remove();
       forget(done);
       replyBytes -= done.reply.length;
       outbox.add(done.reply);
@@ -187,14 +187,14 @@ final class CommandPipeline {
   boolean dropWaiting() {
     int count = open.size();
     while (!open.isEmpty() && open.getLast().state == State.WAITING) {
-      OpenCommand last = open.removeLast();
+      PendingCommand last = open.removeLast();
       last.received.release();
       forget(last);
     }
     return open.size() < count;
   }
 
-  private void forget(OpenCommand entry) {
+  private void forget(PendingCommand entry) {
     bytes -= entry.received.bytes();
     uncountedBytes -= entry.received.uncountedBytes();
   }
@@ -210,14 +210,14 @@ final class CommandPipeline {
     }
   }
 
-  private void time(OpenCommand oldest) {
+  private void time(PendingCommand oldest) {
     timed = oldest;
     clock.turnOf(oldest.arrivedNanos);
   }
 
   /// Begins what may run now.
   void start() {
-    OpenCommand first = open.peekFirst();
+    PendingCommand first = open.peekFirst();
     if (first == null || first.hasEnded()) {
       return; // Its reply is handed over first, because that may change the phase.
     }
@@ -234,7 +234,7 @@ final class CommandPipeline {
           why -> fail(first, why));
       return;
     }
-    for (OpenCommand entry : open) {
+    for (PendingCommand entry : open) {
       if (running.size() >= (isPerKey && !wasReplyLarge ? Session.KEYS_AT_ONCE : 1)
           || entry.state == State.FAILED
           || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES || clock.isLate())) {
@@ -249,29 +249,29 @@ final class CommandPipeline {
   }
 
   /// The next commands, if they should run as one transaction.
-  private Optional<List<OpenCommand>> group() {
+  private Optional<List<PendingCommand>> group() {
     if (isPerKey
         || open.size() == 1
         || !grouping.isAllowed()
         || System.nanoTime() - groupsFromNanos < 0) {
       return Optional.empty();
     }
-    List<OpenCommand> waiting =
+    List<PendingCommand> waiting =
         open.stream()
             .filter(entry -> !entry.hasEnded())
             .takeWhile(entry -> entry.isShared)
             .limit(mostCommands())
             .toList();
-    int size = Grouping.sizeOf(waiting.stream().map(OpenCommand::command).toList());
+    int size = Grouping.sizeOf(waiting.stream().map(PendingCommand::command).toList());
     return size == 0 ? Optional.empty() : Optional.of(waiting.subList(0, size));
   }
 
   /// The commands for the next operation on a key: either reads or writes. A write stores its
   /// replies with the value, so those of reads could make it too large for a network that blocks
   /// TCP.
-  private List<OpenCommand> sharing(Key key) {
-    List<OpenCommand> group = new ArrayList<>(1);
-    for (OpenCommand entry : open) {
+  private List<PendingCommand> sharing(Key key) {
+    List<PendingCommand> group = new ArrayList<>(1);
+    for (PendingCommand entry : open) {
       if (entry.hasEnded()) {
         continue;
       }
@@ -295,9 +295,9 @@ final class CommandPipeline {
     return Math.min(grouping.mostCommands(), session.keys().burst());
   }
 
-  private void run(Key key, List<OpenCommand> group) {
+  private void run(Key key, List<PendingCommand> group) {
     List<AllowedCommand> commands = new ArrayList<>(group.size());
-    for (OpenCommand entry : group) {
+    for (PendingCommand entry : group) {
       commands.add(entry.command());
       entry.state = State.RUNNING;
     }
@@ -305,7 +305,7 @@ final class CommandPipeline {
     grouping.count(1);
     await(
         group.getFirst(),
-        group.stream().anyMatch(OpenCommand::writes),
+        group.stream().anyMatch(PendingCommand::writes),
         () -> session.authenticated(() -> ProgramCall.neighbours(session, commands)),
         replies -> {
           stopped(key, group);
@@ -324,14 +324,14 @@ final class CommandPipeline {
   }
 
   /// Commands that get no reply from this operation wait for another.
-  private void stopped(Key key, List<OpenCommand> group) {
+  private void stopped(Key key, List<PendingCommand> group) {
     running.remove(key);
     grouping.count(-1);
     group.forEach(entry -> entry.state = State.WAITING);
   }
 
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.
-  private void failed(List<OpenCommand> group, Throwable failure) {
+  private void failed(List<PendingCommand> group, Throwable failure) {
     if (group.size() > 1 && !isPassing(failure)) {
       group.forEach(entry -> entry.isShared = false);
     } else {
@@ -342,7 +342,7 @@ final class CommandPipeline {
 
   /// Any of the keys may be the cause, so each command runs by itself. If the outcome is unknown,
   /// that is the reply up to the last write.
-  private void groupFailed(List<OpenCommand> group, Throwable failure) {
+  private void groupFailed(List<PendingCommand> group, Throwable failure) {
     groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
     if (ErrorReplies.didNothing(failure)) {
       group.forEach(entry -> entry.isShared = false);
@@ -357,23 +357,23 @@ final class CommandPipeline {
     return ErrorReplies.isTemporary(failure) || !ErrorReplies.didNothing(failure);
   }
 
-  private void fail(OpenCommand entry, Throwable failure) {
+  private void fail(PendingCommand entry, Throwable failure) {
     SizeReports.failed(session, entry.received.words(), failure);
     fail(List.of(entry), failure);
   }
 
-  private void fail(List<OpenCommand> entries, Throwable failure) {
+  private void fail(List<PendingCommand> entries, Throwable failure) {
     Reply error =
         ErrorReplies.of(phase == Phase.READING ? failure : ErrorReplies.withoutNoAuth(failure));
     byte[] reply = ReplyEncoder.encode(error, session.protocol());
     entries.forEach(entry -> end(entry, isPassing(failure) ? State.FAILED : State.ANSWERED, reply));
   }
 
-  private void answer(OpenCommand entry, Reply reply) {
+  private void answer(PendingCommand entry, Reply reply) {
     end(entry, State.ANSWERED, ReplyEncoder.encode(reply, session.protocol()));
   }
 
-  private void end(OpenCommand entry, State state, byte[] reply) {
+  private void end(PendingCommand entry, State state, byte[] reply) {
     timed = timed == entry ? null : timed;
     entry.state = state;
     entry.reply = reply;
@@ -386,7 +386,7 @@ final class CommandPipeline {
   ///
   /// @param writes whether it may change something
   private <T> void await(
-      OpenCommand entry,
+      PendingCommand entry,
       boolean writes,
       Supplier<Uni<T>> work,
       Consumer<T> then,
@@ -424,7 +424,7 @@ final class CommandPipeline {
                     }));
   }
 
-  private void resume(OpenCommand entry, Runnable step) {
+  private void resume(PendingCommand entry, Runnable step) {
     loop.execute(
         () -> {
           underWay--;

@@ -4,12 +4,12 @@ import io.trefoil.resp.AllowedCommand;
 import io.trefoil.resp.codec.ReceivedCommand;
 
 /// A command in a [CommandPipeline], from its decoding until its reply is handed over.
-final class OpenCommand {
+final class PendingCommand {
 
   enum State {
     /// Its rights are checked, and its script is fetched. It has had no effect.
     PREPARING,
-    /// Its [OpenCommand#work] is known, and waits for its turn.
+    /// Its [PendingCommand#work] is known, and waits for its turn.
     WAITING,
     RUNNING,
     /// It has its reply.
@@ -37,7 +37,7 @@ final class OpenCommand {
   /// Null until it [has ended][#hasEnded].
   byte[] reply;
 
-  OpenCommand(ReceivedCommand received, long arrivedNanos) {
+  PendingCommand(ReceivedCommand received, long arrivedNanos) {
     this.received = received;
     this.arrivedNanos = arrivedNanos;
   }
