@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.restassured.RestAssured;
 import io.restassured.response.ValidatableResponse;
 import io.trefoil.WaitLimit;
+import io.trefoil.processes.cluster.Packaged;
 import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.io.Writer;
@@ -16,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,22 @@ class StartIT {
         idle.getInputStream().readAllBytes();
       }
       assertEquals(404, RestAssured.get(key).statusCode());
+    }
+  }
+
+  @Test
+  void theChartsHookCanSkipTheShutdownDelay() throws Exception {
+    Files.delete(format);
+    Path skip = folder.resolve("skip");
+    String shell = "SKIP_SHUTDOWN_DELAY_FILE='%s' exec \"$@\"".formatted(skip);
+    SingleNode.Program program =
+        arguments ->
+            Packaged.startIn(shell, folder.resolve("out"), folder.resolve("err"), arguments);
+    try (SingleNode node = new SingleNode(folder, program, "-Dtrefoil.shutdown-delay=60s")) {
+      node.awaitReady();
+      Files.writeString(skip, "yes");
+      node.process().destroy();
+      assertTrue(node.process().waitFor(59, TimeUnit.SECONDS));
     }
   }
 

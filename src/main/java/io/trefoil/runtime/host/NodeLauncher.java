@@ -41,7 +41,9 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.io.File;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -231,10 +233,17 @@ public class NodeLauncher {
               vertx
                   .eventBus()
                   .request(NodeFacade.ADDRESS, NodeCall.ANNOUNCE_DEPARTURE, ANSWER_OPTIONS));
-          Thread.sleep(settings.shutdownDelay());
+          Thread.sleep(skipsDelay() ? Duration.ZERO : settings.shutdownDelay());
           await(stopNode());
           Thread.sleep(FLUSH_MILLIS);
         });
+  }
+
+  /// Whether the chart's hook has written into the file that this variable names. It does so if all
+  /// pods stop, so that clients have no node to turn to.
+  private static boolean skipsDelay() {
+    String file = System.getenv("SKIP_SHUTDOWN_DELAY_FILE");
+    return file != null && new File(file).length() > 0;
   }
 
   /// Stops the node, unless [#drain] did.
