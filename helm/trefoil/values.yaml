@@ -8,6 +8,10 @@ replicas: 3
 # two, a rolling update interrupts the service.
 allowFewerThanThree: false
 
+# -- What an upgrade may remove: `backup`, `tls.existingSecret`, `access.existingSecret`, `peerEncryption.existingSecret`,
+# or `token/NAME`. Otherwise the chart takes their absence for forgotten values, and refuses the upgrade.
+allowRemoval: []
+
 # -- Used in the names of all objects instead of `trefoil`, or of the chart's alias: RELEASE-NAMEOVERRIDE.
 nameOverride: ""
 # -- Name of all objects, at most 40 characters. Neither of the two can change for a release: the pods' names
@@ -37,6 +41,10 @@ cluster:
   externalSeeds: []
   # -- DNS domain of the Kubernetes cluster, part of the seeds' names.
   domain: cluster.local
+  # -- After all volumes are lost, the new cluster serves no client until it is restored or opened
+  # (docs/operations/kubernetes.md, "Restoring a lost cluster"). This needs a job with a Role for the secret
+  # NAME-founded. false: the new cluster serves an empty store.
+  closeAfterLoss: true
 
 # -- Other settings of the nodes, without the prefix `trefoil.` (docs/reference/settings.md, "Settings"). Example:
 # {eviction-delay: 2m, storage.sync: always, limits.open-operations: 20000}. A change restarts the pods one by
@@ -75,6 +83,12 @@ backup:
   serviceAccountName: ""
   # -- When it runs, as in a crontab. A disaster loses the writes since the last backup.
   schedule: "17 * * * *"
+  # -- Seconds after which a backup is ended as failed, because no later one starts while it runs. Keep it below the
+  # schedule's interval, and well above the time that a backup takes.
+  timeoutSeconds: 3300
+  # -- Secret whose entry `token` has a token with the role `backup`. Empty: the chart's NAME-backup-token, or with
+  # `access.existingSecret` the operator's token.
+  tokenSecret: ""
   # -- How many of the newest backups stay. Older ones are deleted after a new one has succeeded.
   keep: 24
   # -- The last backup of a day also stays, for this many days.
@@ -99,7 +113,7 @@ access:
   existingSecret: ""
   # -- Applications with their roles, such as {shop: ["writer:orders/", reader]}. Each gets the secret
   # NAME-client-shop, with its token and the cluster's address, for `envFrom` (docs/operations/kubernetes.md, "An
-  # application's token"). Removing an entry revokes the token, and keeps the secret.
+  # application's token"). Removing an entry needs `allowRemoval`, revokes the token, and keeps the secret.
   clients: {}
   # -- More lines of the token file, as `trefoil token` writes them. They have no secrets.
   tokens: []
@@ -217,6 +231,8 @@ resp:
 ingress:
   enabled: false
   className: ""
+  # -- The chart adds the one that keeps ingress-nginx from repeating requests. Other controllers must not repeat writes
+  # either (docs/operations/proxies.md).
   annotations: {}
   hosts: []
   #  - host: trefoil.example.org

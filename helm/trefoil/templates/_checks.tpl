@@ -94,6 +94,9 @@
 {{- end -}}
 {{- include "trefoil.backupChecks" . -}}
 {{- $existing := include "trefoil.existing" . | fromJson -}}
+{{- if .Release.IsUpgrade -}}
+{{- include "trefoil.removalChecks" (dict "root" . "existing" $existing) -}}
+{{- end -}}
 {{- if $existing -}}
 {{- include "trefoil.volumeChecks" (dict "root" . "existing" $existing) -}}
 {{- $called := $existing.metadata.name -}}
@@ -108,6 +111,41 @@
 {{- $name := get ($existing.metadata.annotations | default dict) "trefoil.io/cluster" -}}
 {{- if and $name (ne $name (include "trefoil.cluster" .)) -}}
 {{- fail (printf "The cluster of this release is called %s, and its name cannot change: set cluster.name=%s." $name $name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A template cannot tell a value that was removed from one that was forgotten, so a removal must be named:
+dict "root" $ "existing" STATEFULSET. */}}
+{{- define "trefoil.removalChecks" -}}
+{{- $values := .root.Values -}}
+{{- $name := include "trefoil.name" .root -}}
+{{- $namespace := .root.Release.Namespace -}}
+{{- $removed := list -}}
+{{- if and (not (include "trefoil.hasBackups" .root)) (ne (toString $values.backup.enabled) "false") -}}
+{{- if lookup "batch/v1" "CronJob" $namespace (print $name "-backup") }}{{ $removed = append $removed "backup" }}{{ end -}}
+{{- end -}}
+{{- range dig "spec" "template" "spec" "volumes" list .existing -}}
+{{- $value := get (dict "tls" "tls" "tokens" "access" "peers" "peerEncryption") .name -}}
+{{- $isOwn := and (ne .name "tls") (eq (dig "secret" "secretName" "" .) (print $name "-" .name)) -}}
+{{- if and $value (not $isOwn) (not (get $values $value).existingSecret) -}}
+{{- $removed = append $removed (print $value ".existingSecret") -}}
+{{- end -}}
+{{- end -}}
+{{- if not $values.access.existingSecret -}}
+{{- $kept := join " " $values.access.tokens -}}
+{{- range lookup "v1" "Secret" $namespace (print $name "-tokens") | dig "data" "tokens" "" | b64dec | splitList "\n" -}}
+{{- $client := regexFind "^\\S+" . -}}
+{{- $hash := regexFind "[0-9a-f]{64}$" . -}}
+{{- if and $hash (not (or (contains $hash $kept) (has $client (list "release" "release-backup")) (get ($values.access.clients | default dict) $client))) -}}
+{{- $removed = append $removed (print "token/" $client) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- range $removed -}}
+{{- if not (has . ($values.allowRemoval | default list)) -}}
+{{- $all := uniq $removed | join "," -}}
+{{- fail (printf "These values would remove what the release has now: %s. Keep the earlier values, with --reset-then-reuse-values or a file that has them all. If the removal is meant, add --set 'allowRemoval={%s}'." $all $all) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

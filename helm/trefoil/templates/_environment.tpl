@@ -40,6 +40,8 @@
 {{- end }}
 - name: TREFOIL_SHUTDOWN_DELAY
   value: {{ printf "%ds" (int .Values.stop.delaySeconds) | quote }}
+- name: SKIP_SHUTDOWN_DELAY_FILE
+  value: /tmp/skip-shutdown-delay
 - name: TREFOIL_PEER_KEYS_FILE
   value: /peers/{{ .Values.peerEncryption.secretKey }}
 - name: TREFOIL_SECURITY_TOKENS

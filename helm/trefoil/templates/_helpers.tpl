@@ -158,10 +158,10 @@ volumes:
   {{- include "trefoil.accessVolume" . | nindent 2 }}
 {{- end -}}
 
-{{/* Where the command line finds the token of an operator, and what to trust. */}}
+{{/* Where the command line finds its token, and what to trust. Without `tokenSecret` it is the operator's. */}}
 {{- define "trefoil.accessVolume" -}}
 - name: access
-  secret: {secretName: {{ .Values.access.existingSecret | default (printf "%s-access" (include "trefoil.name" .)) | quote }}}
+  secret: {secretName: {{ .tokenSecret | default .Values.access.existingSecret | default (printf "%s-access" (include "trefoil.name" .)) | quote }}}
 {{- with .Values.tls.existingSecret }}
 - name: authority
   secret: {secretName: {{ . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
@@ -207,6 +207,41 @@ volumeMounts:
   {{- include "trefoil.accessMount" .root | nindent 2 }}
 {{- end -}}
 
+{{/* A pod that runs ChartSecretsCommand: dict "root" $ "account" NAME "plan" (dict ...). The certificate may be made
+only after the first installation's hooks. */}}
+{{- define "trefoil.secretsPod" -}}
+{{- $tls := .root.Values.tls.existingSecret -}}
+{{- if $tls }}{{ $_ := set .plan "ca" "/authority/ca.crt" }}{{ end -}}
+metadata: {{- include "trefoil.podMetadata" (dict "root" .root "component" "secrets") | nindent 2 }}
+spec:
+  serviceAccountName: {{ .account }}
+  automountServiceAccountToken: true
+  {{- include "trefoil.jobSpec" .root | nindent 2 }}
+  volumes:
+    - name: tmp
+      emptyDir: {}
+    {{- if $tls }}
+    - name: authority
+      secret: {secretName: {{ $tls | quote }}, items: [{key: ca.crt, path: ca.crt}], optional: true}
+    {{- end }}
+  containers:
+    {{- /* Kubernetes expands $(NAME) in a command, and makes $ of $$. */}}
+    {{- $command := list "trefoil" "chart-secrets" (toJson .plan | replace "$" "$$") }}
+    - {{ include "trefoil.container" (dict "root" .root "name" "secrets" "command" $command) | nindent 6 | trim }}
+      volumeMounts:
+        - {name: tmp, mountPath: /tmp}
+        {{- if $tls }}
+        - {name: authority, mountPath: /authority, readOnly: true}
+        {{- end }}
+{{- end -}}
+
+{{/* Not empty if the release founds any cluster after its first one closed. */}}
+{{- define "trefoil.closesAfterLoss" -}}
+{{- with .Values -}}
+{{- if and .persistence.enabled (not .cluster.externalSeeds) (ne (toString .cluster.closeAfterLoss) "false") -}}true{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Not empty if backups are scheduled. */}}
 {{- define "trefoil.hasBackups" -}}
 {{- with .Values.backup -}}
@@ -215,7 +250,7 @@ volumeMounts:
 {{- end -}}
 
 {{/* The pod of a backup or restore: dict "root" $ "name" "backup" "command" (list ...) "target" "s3://...". Any other
-target is on the claim. */}}
+target is on the claim. "tokenSecret" may name the secret with its token. */}}
 {{- define "trefoil.backupPod" -}}
 {{- $backup := .root.Values.backup -}}
 {{- $isOnClaim := not (hasPrefix "s3://" (.target | default "")) -}}
@@ -224,7 +259,7 @@ spec:
   {{- with $backup.serviceAccountName }}
   serviceAccountName: {{ . | quote }}
   {{- end }}
-  {{- include "trefoil.clientSpec" .root | nindent 2 }}
+  {{- include "trefoil.clientSpec" (set (omit .root) "tokenSecret" .tokenSecret) | nindent 2 }}
     {{- if $isOnClaim }}
     - name: backups
       persistentVolumeClaim: {claimName: {{ $backup.existingClaim | quote }}}

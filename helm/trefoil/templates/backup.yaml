@@ -1,6 +1,7 @@
 {{- if include "trefoil.hasBackups" . }}
 {{- $command := list "trefoil" "backup" (.Values.backup.to | default "/backups") "--keep" (toString .Values.backup.keep) }}
 {{- with .Values.backup.keepDays }}{{ $command = concat $command (list "--keep-days" (toString .)) }}{{ end }}
+{{- $token := .Values.backup.tokenSecret | default .Values.access.existingSecret | default (printf "%s-backup-token" (include "trefoil.name" .)) }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -15,6 +16,8 @@ spec:
       labels: {{- include "trefoil.labels" . | nindent 8 }}
         app.kubernetes.io/component: backup
     spec:
-      backoffLimit: 3
-      template: {{- include "trefoil.backupPod" (dict "root" $ "name" "backup" "command" $command "target" .Values.backup.to) | nindent 8 }}
+      # The attempts outlast the two minutes in which a new token reaches the nodes.
+      backoffLimit: 4
+      activeDeadlineSeconds: {{ .Values.backup.timeoutSeconds | default 3300 | int }}
+      template: {{- include "trefoil.backupPod" (dict "root" $ "name" "backup" "command" $command "target" .Values.backup.to "tokenSecret" $token) | nindent 8 }}
 {{- end }}

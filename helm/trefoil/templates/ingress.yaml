@@ -5,9 +5,9 @@ kind: Ingress
 metadata:
   name: {{ include "trefoil.name" . | quote }}
   labels: {{- include "trefoil.labels" . | nindent 4 }}
-  {{- with .Values.ingress.annotations }}
-  annotations: {{- toYaml . | nindent 4 }}
-  {{- end }}
+  {{- /* nginx would send a PUT or DELETE whose outcome is unknown to another pod, where it could undo a later write. */}}
+  {{- $once := dict "nginx.ingress.kubernetes.io/proxy-next-upstream" "off" }}
+  annotations: {{- merge (dict) (.Values.ingress.annotations | default dict) $once | toYaml | nindent 4 }}
 spec:
   {{- with .Values.ingress.className }}
   ingressClassName: {{ . | quote }}

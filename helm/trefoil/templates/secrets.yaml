@@ -15,6 +15,10 @@
 
 {{- if not .Values.access.existingSecret -}}
 {{- $generated = append $generated (dict "name" (print $name "-access") "entries" (list "token") "client" "release operator") -}}
+{{- /* Also without backups, so that the pods already know it when the first one runs. */ -}}
+{{- $generated = append $generated (dict "name" (print $name "-backup-token") "entries" (list "token") "client" "release-backup backup") -}}
+{{- $changing = list (print $name "-access") (print $name "-backup-token") -}}
+{{- $_ := set $plan "pods" (include "trefoil.endpoints" . | splitList ",") -}}
 {{- $endpoints := include "trefoil.clientEndpoints" . -}}
 {{- range $client, $roles := .Values.access.clients -}}
 {{- if $roles -}}
@@ -40,7 +44,7 @@ kind: ServiceAccount
 metadata: {{- toYaml $metadata | nindent 2 }}
 automountServiceAccountToken: false
 ---
-# Kubernetes cannot limit `create` to some names. The key and the operator's token can be read, but not changed.
+# Kubernetes cannot limit `create` to some names. The key can be read, but not changed.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {{- toYaml $metadata | nindent 2 }}
@@ -73,19 +77,5 @@ metadata:
   {{- merge (dict "annotations" $later) $metadata | toYaml | nindent 2 }}
 spec:
   backoffLimit: 2
-  template:
-    metadata: {{- include "trefoil.podMetadata" (dict "root" $ "component" "secrets") | nindent 6 }}
-    spec:
-      serviceAccountName: {{ $metadata.name }}
-      automountServiceAccountToken: true
-      {{- include "trefoil.jobSpec" . | nindent 6 }}
-      volumes:
-        - name: tmp
-          emptyDir: {}
-      containers:
-        {{- /* Kubernetes expands $(NAME) in a command, and makes $ of $$. */}}
-        {{- $command := list "trefoil" "chart-secrets" (toJson $plan | replace "$" "$$") }}
-        - {{ include "trefoil.container" (dict "root" $ "name" "secrets" "command" $command) | nindent 10 | trim }}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
+  template: {{- include "trefoil.secretsPod" (dict "root" $ "account" $metadata.name "plan" $plan) | nindent 4 }}
 {{- end }}

@@ -30,6 +30,21 @@ spec:
   ports:
     - {name: health, port: 9000, targetPort: health, protocol: TCP}
 ---
+# A pod that stops asks here whether any other is ready and stays. Helm keeps the service: if a rollback removed it, the
+# pods that are then replaced would stop without waiting.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-staying
+  labels: {{- include "trefoil.labels" . | nindent 4 }}
+    app.kubernetes.io/component: staying
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  clusterIP: None
+  selector: {{- include "trefoil.nodeSelector" . | nindent 4 }}
+  ports:
+    - {name: health, port: 9000, targetPort: health, protocol: TCP}
+---
 # For clients: ready pods only.
 apiVersion: v1
 kind: Service

@@ -1,6 +1,8 @@
 {{- include "trefoil.checks" . -}}
 {{- $name := include "trefoil.name" . -}}
 {{- $spared := ge (int .Values.replicas) 3 -}}
+{{- /* Nodes outside the release may need its pods even if all of them are deleted. */ -}}
+{{- $staying := printf "%s-%s" $name (empty .Values.cluster.externalSeeds | ternary "staying" "peers") -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -105,20 +107,25 @@ spec:
           env: {{- include "trefoil.environment" . | nindent 12 }}
           envFrom:
             - configMapRef: {name: {{ $name }}-founding}
+            {{- if include "trefoil.closesAfterLoss" . }}
+            - secretRef: {name: {{ $name }}-founded, optional: true}
+            {{- end }}
           startupProbe:
             httpGet: {path: /q/health/started, port: health}
             {{- toYaml .Values.probes.startup | nindent 12 }}
           livenessProbe:
             httpGet: {path: /q/health/live, port: health}
             {{- toYaml .Values.probes.liveness | nindent 12 }}
+          # Of an HTTP probe, `kubectl describe pod` would show only the status, and not the reason.
           readinessProbe:
-            httpGet: {path: /q/health/ready, port: health}
+            exec:
+              command: {{- toJson (list "bash" "-c" (.Files.Get "scripts/ready.sh") "ready" "9000") | nindent 16 }}
             {{- toYaml .Values.probes.readiness | nindent 12 }}
           {{- if $spared }}
           lifecycle:
             preStop:
               exec:
-                command: {{- toJson (list "sh" "-c" (.Files.Get "scripts/before-stop.sh") "before-stop" (toString .Values.stop.waitSeconds) (printf "%s-peers" $name)) | nindent 18 }}
+                command: {{- toJson (list "sh" "-c" (.Files.Get "scripts/before-stop.sh") "before-stop" (toString .Values.stop.waitSeconds) $staying) | nindent 18 }}
           {{- end }}
           volumeMounts:
             - {name: data, mountPath: /data}

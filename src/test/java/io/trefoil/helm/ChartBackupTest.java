@@ -37,6 +37,22 @@ class ChartBackupTest {
   }
 
   @Test
+  void aStuckBackupEndsBeforeTheNextOne() {
+    var job = Chart.of("backup: {to: 's3://a'}").all(CronJob.class).getFirst().getSpec();
+    assertEquals(3_300, job.getJobTemplate().getSpec().getActiveDeadlineSeconds());
+  }
+
+  @Test
+  void aBackupHasATokenOfItsOwn() {
+    Chart chart = Chart.of("backup: {to: 's3://a'}\n" + RESTORE);
+    assertEquals(List.of("birch-trefoil-backup-token"), secrets(backup(chart)));
+    assertEquals(List.of("birch-trefoil-access"), secrets(restore(chart)));
+    String own = "access: {existingSecret: own}\nbackup: {to: 's3://a', tokenSecret: '%s'}";
+    assertEquals(List.of("own"), secrets(backup(Chart.of(own.formatted("")))));
+    assertEquals(List.of("less"), secrets(backup(Chart.of(own.formatted("less")))));
+  }
+
+  @Test
   void backupsCanBeSwitchedOffAlthoughTheyHaveATarget() {
     assertEquals(List.of(), Chart.of("").all(CronJob.class));
     assertEquals(List.of(), Chart.of("backup: {to: 's3://a', enabled: false}").all(CronJob.class));
@@ -120,6 +136,14 @@ class ChartBackupTest {
 
   private static Container container(PodTemplateSpec pod) {
     return pod.getSpec().getContainers().getFirst();
+  }
+
+  private static List<String> secrets(PodTemplateSpec pod) {
+    return pod.getSpec().getVolumes().stream()
+        .map(Volume::getSecret)
+        .filter(Objects::nonNull)
+        .map(secret -> secret.getSecretName())
+        .toList();
   }
 
   private static List<String> claims(PodTemplateSpec pod) {

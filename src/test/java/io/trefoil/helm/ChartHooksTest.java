@@ -139,7 +139,7 @@ class ChartHooksTest {
     chart
         .all(CronJob.class)
         .forEach(job -> pods.add(job.getSpec().getJobTemplate().getSpec().getTemplate()));
-    assertEquals(5, pods.size());
+    assertEquals(6, pods.size());
     for (PodTemplateSpec pod : pods) {
       var labels = pod.getMetadata().getLabels();
       var annotations = pod.getMetadata().getAnnotations();

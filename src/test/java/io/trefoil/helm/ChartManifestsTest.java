@@ -90,6 +90,7 @@ class ChartManifestsTest {
                 entry("TREFOIL_CLUSTER_REPLICATION", "3"),
                 entry("TREFOIL_HEALTH_PORT", "9000"),
                 entry("TREFOIL_SHUTDOWN_DELAY", "5s"),
+                entry("SKIP_SHUTDOWN_DELAY_FILE", "/tmp/skip-shutdown-delay"),
                 entry("TREFOIL_PEER_KEYS_FILE", "/peers/keys"),
                 entry("TREFOIL_SECURITY_TOKENS", "/tokens/tokens"),
                 entry("TREFOIL_TOKEN_FILE", "/access/token"))),
@@ -116,7 +117,8 @@ class ChartManifestsTest {
         secrets(own.one(StatefulSet.class, "birch-trefoil")));
 
     Chart given = Chart.of(Chart.EVERYTHING);
-    assertEquals(List.of(), given.all(RoleBinding.class));
+    assertEquals(1, given.all(RoleBinding.class).size());
+    given.one(RoleBinding.class, "birch-trefoil-founded");
     StatefulSet set = given.one(StatefulSet.class, "birch-trefoil");
     assertEquals(
         Map.of(
@@ -159,7 +161,9 @@ class ChartManifestsTest {
     Container node = container(set(""));
     assertEquals("/q/health/started", node.getStartupProbe().getHttpGet().getPath());
     assertEquals("/q/health/live", node.getLivenessProbe().getHttpGet().getPath());
-    assertEquals("/q/health/ready", node.getReadinessProbe().getHttpGet().getPath());
+    List<String> ready = node.getReadinessProbe().getExec().getCommand();
+    assertTrue(ready.get(2).contains("GET /q/health/ready "));
+    assertEquals("9000", ready.getLast());
   }
 
   @Test
@@ -169,7 +173,10 @@ class ChartManifestsTest {
     List<String> command =
         pod.getContainers().getFirst().getLifecycle().getPreStop().getExec().getCommand();
     assertEquals(
-        List.of("before-stop", "200", "birch-trefoil-peers"), command.subList(3, command.size()));
+        List.of("before-stop", "200", "birch-trefoil-staying"), command.subList(3, command.size()));
+    var staying = Chart.of("").one(Service.class, command.getLast()).getSpec();
+    assertEquals("None", staying.getClusterIP());
+    assertNull(staying.getPublishNotReadyAddresses());
     PodSpec alone = pod(set(Chart.MINIMAL));
     assertNull(alone.getContainers().getFirst().getLifecycle());
     assertEquals(35, alone.getTerminationGracePeriodSeconds());
@@ -312,11 +319,7 @@ class ChartManifestsTest {
   void probesAndPrometheusHaveAPortOfTheirOwn() {
     Container container = container(set(""));
     assertEquals("9000", environment(set("")).get("TREFOIL_HEALTH_PORT"));
-    for (Probe probe :
-        List.of(
-            container.getStartupProbe(),
-            container.getLivenessProbe(),
-            container.getReadinessProbe())) {
+    for (Probe probe : List.of(container.getStartupProbe(), container.getLivenessProbe())) {
       assertEquals("health", probe.getHttpGet().getPort().getStrVal());
     }
   }

@@ -9,6 +9,7 @@ import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.storage.DataDirectory;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -141,17 +142,56 @@ class ChartScriptsTest {
 
   @Test
   void aStoppingPodWaitsUntilItCanBeSpared() throws Exception {
+    Files.writeString(skipFile(), "of an earlier container");
     standIn("trefoil", "sleep 0.2; echo spared >> '" + folder.resolve("calls") + "'");
-    assertExit(0, script("before-stop", "120", "oak-peers"));
+    assertExit(0, script("before-stop", "120", "oak-staying"));
     assertTrue(calls().contains("trefoil prepare-stop --wait 120\n"), calls());
     assertTrue(calls().contains("spared"), calls());
+    assertEquals(0, Files.size(skipFile()));
   }
 
   @Test
-  void aPodOfARemovedReleaseDoesNotWait() throws Exception {
+  void aPodStopsAtOnceIfNoOtherStays() throws Exception {
+    standIn("getent", "[ $2 != oak-staying ]");
+    assertExit(0, script("before-stop", "120", "oak-staying"));
+    assertTrue(Files.size(skipFile()) > 0);
+  }
+
+  @Test
+  void aPodEndsItsWaitWhenTheOthersAreDeletedToo() throws Exception {
     standIn("trefoil", "exec sleep 86400");
-    standIn("getent", "[ $2 != oak-peers ]");
-    assertExit(0, script("before-stop", "120", "oak-peers"));
+    standIn("getent", "[ $2 != oak-staying ] || [ ! -e '%s' ]".formatted(folder.resolve("calls")));
+    assertExit(0, script("before-stop", "120", "oak-staying"));
+  }
+
+  @Test
+  void aPodWaitsWhileNoNameIsAnswered() throws Exception {
+    standIn("trefoil", "exit 0");
+    standIn("getent", "exit 2");
+    assertExit(0, script("before-stop", "120", "oak-staying"));
+    assertEquals("trefoil prepare-stop --wait 120\n", calls());
+    assertEquals(0, Files.size(skipFile()));
+  }
+
+  @Test
+  void theReadinessProbePrintsTheReason() throws Exception {
+    String health =
+        """
+        {"status": "DOWN", "checks": [{"data": {"reason": "No \\"lease\\".", "epoch": 3}}]}
+        """;
+    try (FakeStore node = new FakeStore()) {
+      String port = String.valueOf(URI.create(node.endpoint()).getPort());
+      List<String> probe = script("ready", port);
+      probe.set(0, "bash");
+      node.next(new FakeStore.Reply(503, "application/json", health));
+      assertEquals("No \\\"lease\\\".\n", assertExit(1, probe));
+      node.next(new FakeStore.Reply(200, "application/json", health));
+      assertEquals("", assertExit(0, probe));
+    }
+  }
+
+  private Path skipFile() {
+    return folder.resolve("skip");
   }
 
   /// The pod locks the directory while it checks. If it did so again and again, the node of a
@@ -197,17 +237,19 @@ class ChartScriptsTest {
     return line;
   }
 
-  /// Runs a command and checks its exit code. A failure shows what it printed.
-  private void assertExit(int code, List<String> line) throws IOException, InterruptedException {
+  /// Runs a command and checks its exit code. Returns what it printed.
+  private String assertExit(int code, List<String> line) throws IOException, InterruptedException {
     Path output = Files.createTempFile(folder, "output", "");
     ProcessBuilder builder =
         new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
     builder.environment().merge("PATH", folder + ":", (old, ours) -> ours + old);
+    builder.environment().put("SKIP_SHUTDOWN_DELAY_FILE", skipFile().toString());
     Process process = builder.start();
     boolean hasEnded = process.waitFor(WaitLimit.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
     String printed = Files.readString(output);
     assertTrue(hasEnded, "it does not end: " + printed);
     assertEquals(code, process.exitValue(), printed);
+    return printed;
   }
 
   private void standIn(String program, String script) throws IOException {

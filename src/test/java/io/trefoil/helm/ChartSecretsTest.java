@@ -10,9 +10,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.trefoil.WaitLimit;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.access.TokenTable;
@@ -27,12 +30,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the rendered job for secrets against a stand-in for the API server, which allows only what
 /// the rendered role allows.
@@ -41,6 +48,7 @@ class ChartSecretsTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PATH = "/api/v1/namespaces/wood/secrets";
+  private static final String REPLACE = "trefoil.io/replace";
   private static final String SHOP = "access: {clients: {shop: ['writer:$(a)/', reader]}}";
 
   @TempDir private Path account;
@@ -49,6 +57,8 @@ class ChartSecretsTest {
   private final List<String> writes = new CopyOnWriteArrayList<>();
   private volatile List<PolicyRule> rules;
   private volatile boolean isRoleBound = true;
+  private volatile Function<String, Integer> lastPod = this::statusFor;
+  private long waitSeconds = WaitLimit.MAX_WAIT.toSeconds();
   private HttpServer server;
 
   @BeforeEach
@@ -57,6 +67,7 @@ class ChartSecretsTest {
     Files.writeString(account.resolve("token"), "of-the-job");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(PATH, this::answer);
+    server.createContext("/pods", this::answerAsPod);
     server.start();
   }
 
@@ -70,6 +81,7 @@ class ChartSecretsTest {
     apply("");
     assertFalse(ClusterKeys.parseFile(List.of(entry("peers", "keys"))).isNone());
     assertEquals(Optional.of("operator"), rolesOf(entry("access", "token")));
+    assertEquals(Optional.of("backup"), rolesOf(entry("backup-token", "token")));
     assertEquals(Optional.empty(), tokens().withoutToken());
 
     writes.clear();
@@ -82,7 +94,8 @@ class ChartSecretsTest {
     give("peers", "keys", "old key");
     give("access", "token", "old");
     apply("");
-    assertEquals(List.of("create birch-trefoil-tokens"), writes);
+    assertEquals(
+        List.of("create birch-trefoil-backup-token", "create birch-trefoil-tokens"), writes);
     assertEquals(Optional.of("operator"), rolesOf("old"));
   }
 
@@ -126,6 +139,78 @@ class ChartSecretsTest {
     assertEquals(Optional.empty(), rolesOf(old));
   }
 
+  @ParameterizedTest
+  @CsvSource({"client-shop,TREFOIL_TOKEN", "access,token", "backup-token,token"})
+  void aReplacedTokenWorksUntilItsAnnotationIsRemoved(String secret, String key) {
+    apply(SHOP);
+    String old = entry(secret, key);
+    Optional<String> roles = rolesOf(old);
+    annotations(secret).put(REPLACE, "now");
+    apply(SHOP);
+    String next = entry(secret, key);
+    assertNotEquals(old, next);
+
+    writes.clear();
+    apply(SHOP);
+    assertEquals(List.of(), writes);
+    assertEquals(List.of(roles, roles), List.of(rolesOf(old), rolesOf(next)));
+
+    annotations(secret).remove(REPLACE);
+    apply(SHOP);
+    assertEquals(List.of(Optional.empty(), roles), List.of(rolesOf(old), rolesOf(next)));
+  }
+
+  @Test
+  void aNewTokenGetsIntoItsSecretOnlyWhenNoPodRefusesIt() {
+    apply("");
+    String old = entry("access", "token");
+    annotations("access").put(REPLACE, "now");
+    lastPod = _ -> 401;
+    waitSeconds = 0;
+    assertFails("the pods do not accept the new token");
+    assertEquals(old, entry("access", "token"));
+    assertTrue(rolesOf(old).isPresent());
+
+    lastPod = _ -> 503;
+    waitSeconds = WaitLimit.MAX_WAIT.toSeconds();
+    apply("");
+    assertNotEquals(old, entry("access", "token"));
+    assertTrue(rolesOf(old).isPresent());
+  }
+
+  @Test
+  void onceAPodIsReadyTheNextClusterIsFoundedClosed() {
+    Chart chart = Chart.of("");
+    String name = "birch-trefoil-founded";
+    var node = chart.one(StatefulSet.class, "birch-trefoil").getSpec().getTemplate().getSpec();
+    assertEquals(
+        name, node.getContainers().getFirst().getEnvFrom().getLast().getSecretRef().getName());
+    assertEquals(Map.of(), chart.one(Secret.class, name).getData());
+    give("founded", "other", "");
+    var statuses = new ConcurrentLinkedQueue<>(List.of(503, 200));
+    lastPod = _ -> writes.isEmpty() ? statuses.remove() : 500;
+
+    assertEquals(0, run(chart, name, foundingJob("").orElseThrow()), captured::err);
+
+    assertTrue(statuses.isEmpty());
+    assertEquals("true", entry("founded", "TREFOIL_CLUSTER_AWAIT_RESTORE"));
+  }
+
+  @Test
+  void theFoundingJobIsNeverChangedAndOnlyReleasesWithVolumesHaveIt() {
+    assertNotEquals(
+        foundingJob("").orElseThrow().getMetadata().getName(),
+        foundingJob("image: {repository: other}").orElseThrow().getMetadata().getName());
+    assertEquals(Optional.empty(), foundingJob("persistence: {enabled: false}"));
+    assertEquals(Optional.empty(), foundingJob("cluster: {closeAfterLoss: false}"));
+  }
+
+  private static Optional<Job> foundingJob(String values) {
+    return Chart.of(values).all(Job.class).stream()
+        .filter(job -> job.getMetadata().getName().contains("-founded-"))
+        .findFirst();
+  }
+
   @Test
   void aSavedTokenIsTakenAndGetsThePresentAddress() {
     give("client-shop", "TREFOIL_TOKEN", "saved\n");
@@ -146,7 +231,6 @@ class ChartSecretsTest {
       assertFalse(isAllowed(verb, "other"), verb);
     }
     assertFalse(isAllowed("update", "birch-trefoil-peers"));
-    assertFalse(isAllowed("update", "birch-trefoil-access"));
   }
 
   @Test
@@ -172,17 +256,43 @@ class ChartSecretsTest {
 
   private int run(String values) {
     Chart chart = Chart.of(values);
-    rules = chart.one(Role.class, "birch-trefoil-secrets").getRules();
     Job job = chart.one(Job.class, "birch-trefoil-secrets");
     assertEquals(
         "pre-install,pre-upgrade,pre-rollback", job.getMetadata().getAnnotations().get(Chart.HOOK));
+    return run(chart, "birch-trefoil-secrets", job);
+  }
+
+  private int run(Chart chart, String role, Job job) {
+    rules = chart.one(Role.class, role).getRules();
     var command = job.getSpec().getTemplate().getSpec().getContainers().getFirst().getCommand();
     String url = "http://127.0.0.1:" + server.getAddress().getPort();
+    String plan =
+        command
+            .get(2)
+            .replace("$$", "$")
+            .replaceFirst(
+                "\"pods\":\\[.*?]",
+                "\"pods\":[\"%s/pods/first\",\"%1$s/pods/last\"]".formatted(url));
     return captured.run(
-        command.get(1),
-        command.get(2).replace("$$", "$"),
-        "--server=" + url,
-        "--account=" + account);
+        command.get(1), plan, "--server=" + url, "--account=" + account, "--wait=" + waitSeconds);
+  }
+
+  private void answerAsPod(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String header = exchange.getRequestHeaders().getFirst("Authorization");
+      String token = header == null ? "" : header.substring("Bearer ".length());
+      boolean isLast = exchange.getRequestURI().getPath().startsWith("/pods/last");
+      exchange.sendResponseHeaders(isLast ? lastPod.apply(token) : statusFor(token), -1);
+    }
+  }
+
+  /// A pod that has the present token file. Its readiness is asked without a token.
+  private int statusFor(String token) {
+    return token.isEmpty() ? 503 : rolesOf(token).isPresent() ? 200 : 401;
+  }
+
+  private ObjectNode annotations(String suffix) {
+    return secrets.get("birch-trefoil-" + suffix).withObject("/metadata/annotations");
   }
 
   private void answer(HttpExchange exchange) throws IOException {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +24,14 @@ class ChartSecurityTest {
     assertFalse(text.contains("http://"), text);
     assertEquals(text.split("TREFOIL_TOKEN_FILE").length, text.split("TREFOIL_CA").length);
     assertEquals(2, text.split("key: tls.key").length, "only nodes get the private key");
+  }
+
+  @Test
+  void anIngressRepeatsNoRequest() {
+    Chart chart = Chart.of(INGRESS.formatted("allowPlainHttp: true, annotations: {a: b}"));
+    assertEquals(
+        Map.of("a", "b", "nginx.ingress.kubernetes.io/proxy-next-upstream", "off"),
+        chart.one(Ingress.class, "birch-trefoil").getMetadata().getAnnotations());
   }
 
   @Test

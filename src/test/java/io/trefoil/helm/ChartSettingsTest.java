@@ -43,6 +43,7 @@ class ChartSettingsTest {
             "JAVA_TOOL_OPTIONS",
             "QUARKUS_HTTP_SSL_PORT",
             "QUARKUS_LOG_CONSOLE_JSON",
+            "SKIP_SHUTDOWN_DELAY_FILE",
             "TREFOIL_CA",
             "TREFOIL_ENDPOINT",
             "TREFOIL_TOKEN_FILE"),

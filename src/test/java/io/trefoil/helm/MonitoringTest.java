@@ -128,7 +128,7 @@ class MonitoringTest {
   @Test
   void theProbesOfAPodAreAnswered() {
     for (String path : List.of("/q/health/started", "/q/health/live", "/q/health/ready")) {
-      assertTrue(Chart.text("").contains("path: " + path), path);
+      assertTrue(Chart.text("").contains(" " + path), path);
       assertTrue(RestAssured.get(path).path("status").toString().matches("UP|DOWN"), path);
     }
   }

@@ -13,11 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What an upgrade makes of the release it finds. The API server is a stand-in that knows a
@@ -64,11 +67,13 @@ class RealHelmUpgradeTest {
     answers.put("/version", "{\"major\":\"1\",\"minor\":\"34\",\"gitVersion\":\"v1.34.0\"}");
     answers.put("/api", "{\"kind\":\"APIVersions\",\"versions\":[\"v1\"]}");
     answers.put("/api/v1", kinds("v1", "Service", "ServiceAccount", "ConfigMap", "Pod", "Secret"));
-    answers.put("/apis", groups("apps", "policy", "networking.k8s.io", "batch"));
+    String rbac = "rbac.authorization.k8s.io";
+    answers.put("/apis", groups("apps", "policy", "networking.k8s.io", "batch", rbac));
+    answers.put("/apis/" + rbac + "/v1", kinds(rbac + "/v1", "Role", "RoleBinding"));
     answers.put("/apis/apps/v1", kinds("apps/v1", "StatefulSet"));
     answers.put("/apis/policy/v1", kinds("policy/v1", "PodDisruptionBudget"));
     answers.put("/apis/networking.k8s.io/v1", kinds("networking.k8s.io/v1", "NetworkPolicy"));
-    answers.put("/apis/batch/v1", kinds("batch/v1", "Job"));
+    answers.put("/apis/batch/v1", kinds("batch/v1", "Job", "CronJob"));
     answers.put("/apis/apps/v1/namespaces/wood/statefulsets", SETS);
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::answer);
@@ -139,6 +144,84 @@ class RealHelmUpgradeTest {
     Said said = helm.template("peerEncryption: {fromUnencrypted: " + isAsked + "}", UPGRADE);
     assertEquals(0, said.exit(), said.text());
     assertEquals(isAsked, said.text().contains("\"none,"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup                        | backup: {to: ""}
+          tls.existingSecret            | tls: {existingSecret: ""}
+          peerEncryption.existingSecret | peerEncryption: {existingSecret: ""}
+          token/shop                    | access: {clients: {shop: null, new: [reader]}}
+          token/till                    | access: {tokens: []}
+          """)
+  void anUpgradeRemovesOnlyWhatItNames(String removed, String values) throws Exception {
+    String file = giveARelease("birch-trefoil-tokens").toString();
+    Path less = Files.writeString(folder.resolve("less.yaml"), values);
+    assertEquals(0, upgrade("-f", file).exit());
+
+    Said said = upgrade("-f", file, "-f", less.toString(), "--set", "allowRemoval={token/other}");
+    assertEquals(1, said.exit(), said.text());
+    String consent = "allowRemoval={" + removed + "}";
+    assertTrue(said.text().contains(consent), said.text());
+
+    said = upgrade("-f", file, "-f", less.toString(), "--set", consent);
+    assertEquals(0, said.exit(), said.text());
+  }
+
+  @Test
+  void anUpgradeWithForgottenValuesNamesAllThatItWouldRemove() throws Exception {
+    giveARelease("own");
+    String all =
+        "{backup,tls.existingSecret,peerEncryption.existingSecret,access.existingSecret,token/shop,token/till}";
+    assertTrue(upgrade().text().contains(all));
+  }
+
+  @Test
+  void switchingBackupsOffAsksForTheirRemoval() throws Exception {
+    String file = giveARelease("birch-trefoil-tokens").toString();
+    assertEquals(0, upgrade("-f", file, "--set", "backup.enabled=false").exit());
+  }
+
+  private Said upgrade(String... options) throws Exception {
+    return helm.template(
+        "", Stream.of(UPGRADE, options).flatMap(Arrays::stream).toArray(String[]::new));
+  }
+
+  /// Gives the release backups, TLS, a key of its own and tokens. Returns the file with its values.
+  private Path giveARelease(String tokensSecret) throws IOException {
+    String volumes =
+        """
+        "replicas":5,"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}},
+         {"name":"tls","secret":{"secretName":"birch-trefoil-tls"}},
+         {"name":"peers","secret":{"secretName":"key"}},
+         {"name":"tokens","secret":{"secretName":"%s"}}]}},
+        """
+            .formatted(tokensSecret);
+    answers.put(
+        "/apis/apps/v1/namespaces/wood/statefulsets", SETS.replace("\"replicas\":5,", volumes));
+    answers.put(
+        "/apis/batch/v1/namespaces/wood/cronjobs/birch-trefoil-backup",
+        "{\"apiVersion\":\"batch/v1\",\"kind\":\"CronJob\"}");
+    String till = "till reader " + "c".repeat(64);
+    String tokens =
+        "release operator %s\nshop writer %s\n%s\n".formatted("a".repeat(64), "b".repeat(64), till);
+    answers.put(
+        "/api/v1/namespaces/wood/secrets/birch-trefoil-tokens",
+        "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"data\":{\"tokens\":\"%s\"}}"
+            .formatted(
+                Base64.getEncoder().encodeToString(tokens.getBytes(StandardCharsets.UTF_8))));
+    return Files.writeString(
+        folder.resolve("all.yaml"),
+        """
+        backup: {to: "s3://vault"}
+        tls: {existingSecret: birch-trefoil-tls}
+        peerEncryption: {existingSecret: key}
+        access: {clients: {shop: [writer]}, tokens: [%s]}
+        """
+            .formatted(till));
   }
 
   private void answer(HttpExchange exchange) throws IOException {

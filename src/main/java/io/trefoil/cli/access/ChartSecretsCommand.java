@@ -12,21 +12,26 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil chart-secrets`: the job that the Helm chart runs before each installation, upgrade and
 /// rollback (docs/internals/architecture.md). It writes only what has changed, and replaces a token
-/// only if it was revoked.
+/// only if it was revoked, or if its Secret has the annotation `trefoil.io/replace`. That
+/// annotation then gets the hash of the old token, which works until the annotation is removed.
 ///
 /// A token is revoked when its line leaves the token file. Its hash is then kept beside the file,
 /// so that no earlier revision brings it back. The job cannot simply empty the Secret of a client
@@ -38,6 +43,8 @@ import picocli.CommandLine.Parameters;
 ///   that value; the first one is the original. It may have a `prefix` for a new value, further
 ///   `data`, and a `client`, which is the name and roles of its line in the token file.
 /// - `tokenFile`: the `name` of the Secret with the token file, and the file's further `lines`.
+/// - `pods` and `ca`: see [ReleasePods].
+/// - `founded`: the Secret in which to note that the release has a cluster, once a pod is ready.
 @Command(
     name = "chart-secrets",
     hidden = true,
@@ -46,6 +53,8 @@ public final class ChartSecretsCommand extends Subcommand {
 
   private static final String TOKENS = "tokens";
   private static final String REVOKED = "revoked";
+  private static final String REPLACE = "trefoil.io/replace";
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   @Parameters(paramLabel = "PLAN", description = "The Secrets, as the chart describes them.")
   private String planText;
@@ -63,28 +72,73 @@ public final class ChartSecretsCommand extends Subcommand {
       description = "The files of the service account. Default: those of this pod.")
   private Path account;
 
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      defaultValue = "180",
+      description = "How long the pods may take to accept a new token. Default: ${DEFAULT-VALUE}.")
+  private int waitSeconds;
+
   private KubernetesSecrets secrets;
   private JsonNode plan;
   private final Set<String> revoked = new TreeSet<>();
+  private final List<String> lines = new ArrayList<>();
+
+  /// The writes of Secrets that must wait until the pods accept their tokens, by those tokens.
+  private final Map<String, Runnable> replacements = new LinkedHashMap<>();
 
   @Override
-  protected void run() throws IOException {
+  protected void run() throws IOException, InterruptedException {
     plan = new ObjectMapper().readTree(planText);
     secrets = new KubernetesSecrets(server == null ? serverOfThisPod() : server, account);
     Optional<ObjectNode> tokenFile =
         plan.optional("tokenFile").flatMap(file -> secrets.find(file.path("name").asText()));
     entry(tokenFile, REVOKED).lines().forEach(revoked::add);
-    List<String> lines = new ArrayList<>();
-    for (JsonNode wanted : plan.path("generated")) {
-      String value = generate(wanted);
-      if (wanted.has("client")) {
-        lines.add(wanted.get("client").asText() + " " + TokenTable.hash(value));
-      }
-    }
+    plan.path("generated").forEach(this::generate);
     if (plan.has("tokenFile")) {
       plan.at("/tokenFile/lines").forEach(line -> lines.add(line.asText()));
-      writeTokenFile(plan.at("/tokenFile/name").asText(), tokenFile, lines);
+      writeTokenFile(plan.at("/tokenFile/name").asText(), tokenFile);
     }
+    for (var replacement : replacements.entrySet()) {
+      awaitAccepted(replacement.getKey());
+      replacement.getValue().run();
+    }
+    if (plan.has("founded")) {
+      noteFounding(plan.get("founded").asText());
+    }
+  }
+
+  /// A pod that does not run is no obstacle, because it starts with the present token file.
+  private void awaitAccepted(String token) throws InterruptedException {
+    long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
+    while (true) {
+      var answers = new ReleasePods(plan).ask("/v1/whoami", Optional.of(token));
+      if (answers.containsValue("200") && !answers.containsValue("401")) {
+        return;
+      }
+      if (System.nanoTime() - end >= 0) {
+        throw new CommandFailedException(
+            ExitCode.NOT_DONE,
+            "the pods do not accept the new token, so the old one stays. They answer: " + answers);
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /// Nodes ignore the variable while they have a cluster. Before that, it would close the first
+  /// one.
+  private void noteFounding(String name) throws InterruptedException {
+    Map<String, String> answers = Map.of();
+    while (!answers.containsValue("200")) {
+      Thread.sleep(POLL_INTERVAL);
+      var before = answers;
+      answers = new ReleasePods(plan).ask("/q/health/ready", Optional.empty());
+      if (!answers.equals(before)) {
+        console.print("Asked whether they are ready, the pods answer: " + answers);
+      }
+    }
+    ObjectNode variables = JsonNodeFactory.instance.objectNode();
+    write(name, secrets.find(name), variables.put("TREFOIL_CLUSTER_AWAIT_RESTORE", "true"));
   }
 
   /// The address does not depend on name servers, unlike `kubernetes.default.svc`.
@@ -97,8 +151,7 @@ public final class ChartSecretsCommand extends Subcommand {
     return URI.create("https://" + authority + ":" + System.getenv("KUBERNETES_SERVICE_PORT"));
   }
 
-  /// Returns the Secret's key or token.
-  private String generate(JsonNode wanted) {
+  private void generate(JsonNode wanted) {
     String name = wanted.path("name").asText();
     String original = wanted.at("/entries/0").asText();
     Optional<ObjectNode> found = secrets.find(name);
@@ -110,8 +163,15 @@ public final class ChartSecretsCommand extends Subcommand {
               + name
               + " was revoked, so it is replaced. Restart its application.");
     }
+    Optional<String> mark =
+        found
+            .filter(_ -> wanted.has("client"))
+            .flatMap(secret -> secret.at("/metadata/annotations").optional(REPLACE))
+            .map(JsonNode::asText);
+    boolean isReplaced = mark.filter(text -> !text.matches("[0-9a-f]{64}")).isPresent();
+    Optional<String> oldHash = isReplaced ? Optional.of(TokenTable.hash(present.strip())) : mark;
     String value =
-        found.isEmpty() || isRevoked
+        found.isEmpty() || isRevoked || isReplaced
             ? wanted.path("prefix").asText() + TokenTable.newSecret()
             : present;
     if (value.isBlank()) {
@@ -124,11 +184,20 @@ public final class ChartSecretsCommand extends Subcommand {
     wanted.path("entries").forEach(entry -> data.put(entry.asText(), value.strip()));
     data.put(original, value);
     data.setAll(wanted.withObjectProperty("data"));
-    write(name, found, data);
-    return value.strip();
+    if (wanted.has("client")) {
+      Stream.concat(oldHash.stream(), Stream.of(TokenTable.hash(value.strip())))
+          .distinct()
+          .forEach(hash -> lines.add(wanted.get("client").asText() + " " + hash));
+    }
+    if (isReplaced) {
+      found.orElseThrow().withObject("/metadata/annotations").put(REPLACE, oldHash.orElseThrow());
+      replacements.put(value, () -> write(name, found, data));
+    } else {
+      write(name, found, data);
+    }
   }
 
-  private void writeTokenFile(String name, Optional<ObjectNode> found, List<String> lines) {
+  private void writeTokenFile(String name, Optional<ObjectNode> found) {
     try {
       TokenTable.parse(lines);
     } catch (IllegalArgumentException error) {

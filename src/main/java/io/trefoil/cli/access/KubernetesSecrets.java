@@ -79,16 +79,23 @@ record KubernetesSecrets(URI server, Path account) {
   private HttpURLConnection open(String path) throws IOException {
     String namespace = Files.readString(account.resolve("namespace")).strip();
     URI address = server.resolve("/api/v1/namespaces/" + namespace + "/secrets" + path);
-    var request = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
-    if (request instanceof HttpsURLConnection secure) {
-      var trust = Tls.trust(Optional.of(account.resolve("ca.crt")));
-      secure.setSSLSocketFactory(Tls.context(null, trust.getTrustManagers()).getSocketFactory());
-    }
-    request.setConnectTimeout(TIMEOUT_MILLIS);
-    request.setReadTimeout(TIMEOUT_MILLIS);
+    var request = connect(address, Optional.of(account.resolve("ca.crt")), TIMEOUT_MILLIS);
     request.setRequestProperty("Accept", "application/json");
     request.setRequestProperty(
         "Authorization", "Bearer " + Files.readString(account.resolve("token")).strip());
+    return request;
+  }
+
+  /// A request inside the Kubernetes cluster, so without a proxy.
+  static HttpURLConnection connect(URI address, Optional<Path> authority, int timeoutMillis)
+      throws IOException {
+    var request = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+    if (request instanceof HttpsURLConnection secure) {
+      var trust = Tls.trust(authority);
+      secure.setSSLSocketFactory(Tls.context(null, trust.getTrustManagers()).getSocketFactory());
+    }
+    request.setConnectTimeout(timeoutMillis);
+    request.setReadTimeout(timeoutMillis);
     return request;
   }
 
