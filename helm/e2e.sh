@@ -3,7 +3,7 @@
 # deleted, all pods are rolled, and the release is scaled from three to five and back to three, once by a
 # rollback and once by an upgrade. The pods have TLS; their certificate is renewed, and a backup is made.
 # While the pods are rolled, a client that never retries uses the service, and none of its requests may fail.
-# That is the part "operations". The parts "company" and "drill" are in the folder e2e.
+# That is the part "operations". The parts "mishaps", "company" and "drill" are in the folder e2e.
 set -euo pipefail
 
 usage() {
@@ -19,7 +19,7 @@ processors, lower resources.requests.cpu in a file for --values.
   --context NAME          another context than the current one
   --values FILE           more values for the chart
   --records N             how many records are loaded; default 2000
-  --load SECONDS          how long the client runs; the pods must be rolled by then; default 300
+  --load SECONDS          how long the client runs; a rollout or a change of tokens must end by then; default 300
   --timeout DURATION      for each step, such as 10m; default 10m
   --java-image IMAGE      for the parts company and drill: an image with sh, tar and a JDK 25
   --s3-image IMAGE        for the drill: an image with sh and SeaweedFS's weed on its path
@@ -31,6 +31,7 @@ processors, lower resources.requests.cpu in a file for --values.
 
 Each part runs if its images are given:
   operations  renews a certificate, makes backups, rolls the pods under load, and scales
+  mishaps     forgets values, lets a backup hang, replaces tokens under load, and loses volumes
   company     applies rendered manifests under a quota, rolls access back, and runs examples/shop
   drill       deletes the namespace twice, and restores the cluster from S3 in the namespace NAME-outside
 
@@ -71,8 +72,8 @@ done
 [ -z "$values" ] || [ -r "$values" ] || refuse "--values names '$values', which cannot be read"
 namespaces=("$namespace")
 outside=$namespace-outside
-[[ $only =~ ^(|operations|company|drill)$ ]] || refuse "--only is '$only'; it is operations, company or drill"
-parts=${only:-operations${java_image:+ company}${s3_image:+ drill}}
+[[ $only =~ ^(|operations|mishaps|company|drill)$ ]] || refuse "--only is '$only'; it is operations, mishaps, company or drill"
+parts=${only:-operations mishaps${java_image:+ company}${s3_image:+ drill}}
 if [[ $parts == *drill* ]]; then
   [ -n "$s3_image" ] && [ -n "$java_image" ] || refuse "the drill needs both --s3-image and --java-image"
   [ -r "$jars/quarkus-run.jar" ] || refuse "'$jars' has no build: run ./mvnw package -DskipTests, or give --jars"
@@ -126,8 +127,6 @@ cleanup() {
   if $keep; then
     echo "e2e: left in ${namespaces[*]}"
   else
-    # While the release exists, its pods would wait for each other before they stop.
-    h uninstall "$release" >/dev/null || true
     kubectl "${in_context[@]}" delete namespace "${namespaces[@]}" --wait=false >/dev/null || true
   fi
   exit "$code"
@@ -214,14 +213,15 @@ five() {
   check
 }
 
-# Starts a job that sends 100 requests a second to the service: SCHEME SECONDS. It has the token and the authority of a
-# backup.
+# Starts a job that sends 100 requests a second to the service: SCHEME SECONDS. It has the operator's token, and the
+# authority of a backup.
 start_client() {
   local bench="trefoil bench -e $1://$set_name:8080 --rate 100 --warm-up 15 --seconds $2"
   k delete job e2e-client --ignore-not-found >/dev/null
   k create job e2e-client --from="cronjob/$set_name-backup" --dry-run=client -o json |
     k patch --local -f - -o json -p '{"metadata": {"ownerReferences": null}, "spec": {"backoffLimit": 0, "template":
-      {"spec": {"containers": [{"name": "backup", "command": ["sh", "-c", "'"$bench"'"]}]}}}}' |
+      {"spec": {"containers": [{"name": "backup", "command": ["sh", "-c", "'"$bench"'"]}],
+        "volumes": [{"name": "access", "secret": {"secretName": "'"$set_name"'-access"}}]}}}}' |
     k create -f - >/dev/null
   k wait --for='jsonpath={.status.ready}=1' job/e2e-client --timeout="$timeout"
   sleep 25 # until the client has started and warmed up
@@ -311,12 +311,18 @@ END
   three
 }
 
-# Deletes the namespace with its volumes and secrets, and makes an empty one of the same name.
+cluster_id() { trefoil "$set_name-0" cluster --json | sed -n 's/^  "id" : "\(.*\)",$/\1/p'; }
+
+# Deletes the namespace with its volumes and secrets within 30 s, and makes an empty one of the same name.
 lose_namespace() {
-  kubectl "${in_context[@]}" delete namespace "$namespace" --timeout="$timeout" >/dev/null
+  local began=$SECONDS
+  kubectl "${in_context[@]}" delete namespace "$namespace" --timeout=30s >/dev/null
+  step "the namespace was deleted in $((SECONDS - began)) s"
   kubectl "${in_context[@]}" create namespace "$namespace" >/dev/null
 }
 
+# shellcheck source=helm/e2e/mishaps.sh
+. "$here/e2e/mishaps.sh"
 # shellcheck source=helm/e2e/company.sh
 . "$here/e2e/company.sh"
 # shellcheck source=helm/e2e/drill.sh
@@ -327,11 +333,10 @@ made=true
 
 step "runs these parts: $parts"
 for part in $parts; do
-  if [[ $parts != "$part"* ]]; then
-    h uninstall "$release" >/dev/null
+  "$part"
+  if ! $keep || [[ $parts != *"$part" ]]; then
     lose_namespace
   fi
-  "$part"
 done
 
 step "nothing was lost"

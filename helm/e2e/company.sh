@@ -37,7 +37,7 @@ END
 
   step "revokes the shop's token and lets in anonymous writers; then rolls back, under load"
   start_client http 260
-  upgrade --set 'access.clients.shop=null,access.withoutToken={writer}'
+  upgrade --set 'access.clients.shop=null,access.withoutToken={writer},allowRemoval={token/shop}'
   await_access refused allowed
   h rollback "$release" --timeout "$timeout" >/dev/null
   await_access allowed refused
@@ -112,7 +112,7 @@ use_shop() {
 # Within two minutes, every pod must answer the shop's token and a client without a token like this: SHOP ANONYMOUS.
 await_access() {
   local pod token began=$SECONDS
-  token=$(k get secret "$set_name-client-shop" -o 'go-template={{.data.TREFOIL_TOKEN | base64decode}}')
+  token=$(token_in client-shop TREFOIL_TOKEN)
   for pod in "$set_name"-{0,1,2}; do
     until [ "$(access_of "$pod" "$token") $(access_of "$pod" '')" = "$1 $2" ]; do
       [ $((SECONDS - began)) -lt 120 ] || { echo "e2e: access at $pod is not that of the revision" >&2; exit 1; }

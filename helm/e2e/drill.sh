@@ -23,7 +23,7 @@ drill() {
     load_records "round-$round"
     back_up e2e-backup
     # In the second round, the bucket has the backups of two clusters.
-    [ "$round" = 1 ] || id=$(trefoil "$set_name-0" cluster --json | sed -n 's/^  "id" : "\(.*\)",$/\1/p')
+    [ "$round" = 1 ] || id=$(cluster_id)
     trefoil "$set_name-0" put e2e/0 too-late
     await_application "current, $records keys, live too-late, read too-late"
 
@@ -53,7 +53,7 @@ drill() {
   k -n "$outside" logs application
 }
 
-# What an operator keeps outside the cluster. The short stop only makes the deletion of the namespace faster.
+# What an operator keeps outside the cluster.
 write_drill_values() {
   local hash
   hash=$(printf %s "$1" | openssl dgst -sha256 -r)
@@ -64,7 +64,6 @@ access:
 networkPolicy:
   clients:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: $outside}}
-stop: {waitSeconds: 1, delaySeconds: 1}
 END
 }
 
