@@ -116,11 +116,13 @@ spec:
           livenessProbe:
             httpGet: {path: /q/health/live, port: health}
             {{- toYaml .Values.probes.liveness | nindent 12 }}
-          # Of an HTTP probe, `kubectl describe pod` would show only the status, and not the reason.
+          # Of an HTTP probe, `kubectl describe pod` would show only the status, and not the reason. The script
+          # enforces the timeout itself, because merely starting it can take seconds in a busy container.
+          {{- $timeout := int .Values.probes.readiness.timeoutSeconds }}
           readinessProbe:
             exec:
-              command: {{- toJson (list "bash" "-c" (.Files.Get "scripts/ready.sh") "ready" "9000") | nindent 16 }}
-            {{- toYaml .Values.probes.readiness | nindent 12 }}
+              command: {{- toJson (list "bash" "-c" (.Files.Get "scripts/ready.sh") "ready" "9000" (toString $timeout)) | nindent 16 }}
+            {{- set (deepCopy .Values.probes.readiness) "timeoutSeconds" (add $timeout 10) | toYaml | nindent 12 }}
           {{- if $spared }}
           lifecycle:
             preStop:

@@ -163,7 +163,8 @@ class ChartManifestsTest {
     assertEquals("/q/health/live", node.getLivenessProbe().getHttpGet().getPath());
     List<String> ready = node.getReadinessProbe().getExec().getCommand();
     assertTrue(ready.get(2).contains("GET /q/health/ready "));
-    assertEquals("9000", ready.getLast());
+    assertEquals(List.of("9000", "2"), ready.subList(4, ready.size()));
+    assertEquals(12, node.getReadinessProbe().getTimeoutSeconds());
   }
 
   @Test

@@ -9,6 +9,8 @@ import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.storage.DataDirectory;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,12 +183,21 @@ class ChartScriptsTest {
         """;
     try (FakeStore node = new FakeStore()) {
       String port = String.valueOf(URI.create(node.endpoint()).getPort());
-      List<String> probe = script("ready", port);
+      List<String> probe = script("ready", port, "" + WaitLimit.MAX_WAIT.toSeconds());
       probe.set(0, "bash");
       node.next(new FakeStore.Reply(503, "application/json", health));
       assertEquals("No \\\"lease\\\".\n", assertExit(1, probe));
       node.next(new FakeStore.Reply(200, "application/json", health));
       assertEquals("", assertExit(0, probe));
+    }
+  }
+
+  @Test
+  void theReadinessProbeFailsAtAFrozenNode() throws Exception {
+    try (var frozen = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      List<String> probe = script("ready", "" + frozen.getLocalPort(), "1");
+      probe.set(0, "bash");
+      assertEquals("The node gives no answer within 1 s.\n", assertExit(1, probe));
     }
   }
 
