@@ -179,6 +179,16 @@ class ChartSecretsTest {
   }
 
   @Test
+  void aPodThatHasRefusedANewTokenMustAcceptIt() {
+    apply("");
+    annotations("access").put(REPLACE, "now");
+    var statuses = new ConcurrentLinkedQueue<>(List.of(401, 503, 200));
+    lastPod = _ -> statuses.remove();
+    apply("");
+    assertTrue(statuses.isEmpty());
+  }
+
+  @Test
   void onceAPodIsReadyTheNextClusterIsFoundedClosed() {
     Chart chart = Chart.of("");
     String name = "birch-trefoil-founded";
