@@ -1,5 +1,6 @@
 # An operator's mistakes and bad luck, as a part of e2e.sh, whose variables and functions it uses: forgotten values, a
 # backup that hangs, tokens that must be replaced, and lost volumes.
+# shellcheck shell=bash disable=SC2154 # the variables are those of e2e.sh
 
 mishaps() {
   local id

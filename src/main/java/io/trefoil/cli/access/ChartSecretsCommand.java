@@ -108,14 +108,16 @@ public final class ChartSecretsCommand extends Subcommand {
     }
   }
 
-  /// A pod that does not run is no obstacle, because it starts with the present token file. But
-  /// one that has refused the token must accept it: its silence may only mean that it is busy.
+  /// A pod that does not run is no obstacle, because it starts with the present token file. But one
+  /// that has refused the token must accept it: its silence may only mean that it is busy.
   private void awaitAccepted(String token) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
     Set<String> refusing = new TreeSet<>();
     while (true) {
       var answers = new ReleasePods(plan).ask("/v1/whoami", Optional.of(token));
-      answers.keySet().stream().filter(pod -> answers.get(pod).equals("401")).forEach(refusing::add);
+      answers.keySet().stream()
+          .filter(pod -> answers.get(pod).equals("401"))
+          .forEach(refusing::add);
       refusing.removeIf(pod -> answers.get(pod).equals("200"));
       if (answers.containsValue("200") && refusing.isEmpty()) {
         return;
