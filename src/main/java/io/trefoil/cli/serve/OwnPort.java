@@ -73,7 +73,7 @@ final class OwnPort implements Closeable {
     socket.getOutputStream().write(ReplyEncoder.encode(command, 2));
     for (int lines = 1; lines > 0; lines--) {
       String line = line();
-      if (line.startsWith("-ERR") || line.startsWith("-NO")) {
+      if (line.startsWith("-ERR") || line.startsWith("-NOAUTH") || line.startsWith("-NOPERM")) {
         throw new IOException(words[0] + " got " + line);
       } else if (line.startsWith("*")) {
         lines += Math.max(0, Integer.parseInt(line.substring(1)));
