@@ -58,7 +58,7 @@ final class Findings {
           "critical",
           "The cluster waits for its restore; it serves no clients.",
           "It was founded with trefoil.cluster.await-restore, and has not been opened yet.",
-          "Run 'trefoil restore TARGET --open'. To begin without a backup, run 'trefoil open'.");
+          "Run 'trefoil restore TARGET --open'. Without a restore, 'trefoil open' opens the cluster with what it holds, which may be a part of an earlier restore.");
 
   private final ClusterView view;
 
