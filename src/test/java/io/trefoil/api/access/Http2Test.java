@@ -96,8 +96,8 @@ class Http2Test extends ApiTest {
   void anOpenRequestTakesMemoryOfItsClient() throws Exception {
     exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer());
     Budget budget = memory.connections();
-    try (Budget.Hold others = budget.open("others")) {
-      assertTrue(others.count(budget.capacity() - budget.used()));
+    try (Budget.Hold own = budget.open("127.0.0.1")) {
+      assertTrue(own.count(budget.capacity() - budget.used()));
       assertEquals(429, exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer()).statusCode());
     }
     assertEquals(204, exchange(HttpMethod.PUT, "/v1/kv/k", Buffer.buffer("v")).statusCode());

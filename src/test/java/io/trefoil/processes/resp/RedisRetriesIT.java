@@ -42,19 +42,22 @@ class RedisRetriesIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
+  /// Of the keys of the last pipeline of redis-py.
+  private String prefix = "";
+
   @Test
   void redisPyCountsOnceThroughAStopAndAMissingQuorum() throws Exception {
     Path python = Programs.onPath("python-with-redis");
     try (var cluster = RunningCluster.start(3, folder, SLOW)) {
-      Process client = count(python, cluster, "stop/", 1, 2);
+      Process client = count(python, cluster, 1, 2);
       cluster.stop(1);
       String output = outputOf(client);
       assertTrue(output.contains("Protocol Error") || output.matches(WITH_ERRORS), output);
       try (var other = new RawResp(cluster.respPort(3))) {
-        await().until(() -> other.ask("GET stop/0"), "1"::equals);
+        await().until(() -> other.ask("GET " + prefix + 0), "1"::equals);
       }
 
-      client = count(python, cluster, "quorum/", 2);
+      client = count(python, cluster, 2);
       cluster.stop(3);
       output = outputOf(client);
       assertTrue(output.matches(WITH_ERRORS), output);
@@ -124,9 +127,20 @@ class RedisRetriesIT {
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 
-  /// Starts a client, and waits until its pipeline has begun to count.
-  private static Process count(Path python, RunningCluster cluster, String prefix, int... nodes)
-      throws IOException {
+  /// Starts a client, and waits until its pipeline has begun to count. On a busy machine, a
+  /// pipeline may time out before that.
+  private Process count(Path python, RunningCluster cluster, int... nodes) throws Exception {
+    Process client = tryToCount(python, cluster, nodes);
+    while (!client.isAlive()) {
+      String output = outputOf(client);
+      assertTrue(output.matches("(1=\\d+ )?error=\\d+"), output);
+      client = tryToCount(python, cluster, nodes);
+    }
+    return client;
+  }
+
+  private Process tryToCount(Path python, RunningCluster cluster, int... nodes) throws IOException {
+    prefix += "k/";
     List<String> command =
         new ArrayList<>(List.of("" + python, "src/test/resources/counting.py", prefix, "" + LONG));
     for (int node : nodes) {
