@@ -552,6 +552,46 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Encoded'}
         '429': {$ref: '#/components/responses/Overloaded'}
+  /v1/kv:unordered:
+    post:
+      operationId: runUnorderedBatch
+      tags: [Keys and values]
+      summary: Carry out independent operations that share a request
+      description: |
+        A batch whose operations have no order. Each counts as a request of its own, and its outcome is sent as
+        soon as it is known, with its `index`. It has at most 100 operations and 128 KiB. A read gets 413 if its
+        value is above 16 KiB, or if the answer is full; read that key alone.
+      parameters:
+        - $ref: '#/components/parameters/Ack'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody: {$ref: '#/components/requestBodies/Batch'}
+      responses:
+        '200':
+          description: One outcome for each operation, in any order.
+          headers:
+            Trefoil-Coordinator: {$ref: '#/components/headers/Coordinator'}
+            Trefoil-Epoch: {$ref: '#/components/headers/Epoch'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchOutcomes'}
+              example:
+                outcomes:
+                  - index: 0
+                    status: 204
+                    version: 1.1a204bc9f3b0000.5f1c9e0a77b3d214.1000000000003.1
+                    fencingToken: '117662418426658817'
+                    acknowledgements: 2
+            application/x-ndjson:
+              schema: {type: string}
+              example: |
+                {"index":0,"status":204,"acknowledgements":2}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/TooSlow'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Encoded'}
+        '429': {$ref: '#/components/responses/Overloaded'}
   /v1/kv:transaction:
     post:
       operationId: runTransaction
@@ -2071,7 +2111,7 @@ components:
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}
         idempotencyKey: {type: string, description: 'As the header `Idempotency-Key`.'}
     BatchOutcomes:
-      description: One outcome for each operation, in the same order.
+      description: One outcome for each operation, in the same order unless the batch is unordered.
       type: object
       required: [outcomes]
       properties:
@@ -2083,6 +2123,7 @@ components:
       type: object
       required: [status]
       properties:
+        index: {type: integer, description: 'In an unordered batch, the place of the operation, from 0.'}
         status: {type: integer, description: The HTTP status that a request of its own would have had.}
         type: {type: string, description: As in a Problem.}
         title: {type: string, description: As in a Problem.}
@@ -2091,6 +2132,9 @@ components:
         missing: {type: array, items: {type: string}, description: As in a Problem.}
         version: {type: string, description: The version that was written or read.}
         acknowledgements: {type: integer, description: How many replicas had acknowledged a write.}
+        fencingToken: {type: string, description: 'In an unordered batch, as the header `Trefoil-Fencing-Token`.'}
+        location: {type: string, description: 'In an unordered batch, as the header `Location`.'}
+        modified: {type: string, format: date-time, description: 'In an unordered batch, as the header `Last-Modified`.'}
         expires: {type: string, format: date-time, description: When a value that was read expires.}
         value: {type: string, description: 'The value that was read, if it is text; or the sum of an addition.'}
         base64: {type: string, description: 'The value that was read, if it is not text.'}

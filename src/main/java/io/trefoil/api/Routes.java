@@ -3,8 +3,10 @@ package io.trefoil.api;
 import io.trefoil.api.console.ConsolePage;
 import io.trefoil.api.http.ProblemAnswers;
 import io.trefoil.api.http.ValueBody;
+import io.trefoil.api.kv.BatchRoute;
 import io.trefoil.api.kv.KeyListRoute;
 import io.trefoil.api.kv.KeyValueRoute;
+import io.trefoil.api.kv.TransactionRoute;
 import io.trefoil.api.watch.WatchRoute;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -34,6 +36,8 @@ public class Routes {
       @Observes Router router,
       KeyValueRoute values,
       KeyListRoute lists,
+      BatchRoute batches,
+      TransactionRoute transactions,
       WatchRoute watches,
       ConsolePage console) {
     route(
@@ -46,14 +50,20 @@ public class Routes {
             values.handle(http);
           }
         });
-    for (ApiEndpoint each : List.of(ApiEndpoint.ADD, ApiEndpoint.EXPIRE)) {
-      // In a plain path, a colon would begin the name of a parameter.
-      route(router.routeWithRegex(each.route), each, values::handle);
-    }
+    routeAction(router, ApiEndpoint.ADD, values::handle);
+    routeAction(router, ApiEndpoint.EXPIRE, values::handle);
+    routeAction(router, ApiEndpoint.BATCH, http -> batches.handle(http, false));
+    routeAction(router, ApiEndpoint.UNORDERED, http -> batches.handle(http, true));
+    routeAction(router, ApiEndpoint.TRANSACTION, transactions::handle);
     route(router.route(ApiEndpoint.WATCH.route), ApiEndpoint.WATCH, watches::handle);
     for (String path : List.of(ConsolePage.ROOT + "/*", ConsolePage.ICON)) {
       route(router.route(path), ApiEndpoint.OTHER, console::handle);
     }
+  }
+
+  /// In a plain path, the colon before an action would begin the name of a parameter.
+  private void routeAction(Router router, ApiEndpoint action, Consumer<RoutingContext> handler) {
+    route(router.routeWithRegex(action.route), action, handler);
   }
 
   /// Quarkus has paused the request: a body that nobody reads is dropped once it is resumed.

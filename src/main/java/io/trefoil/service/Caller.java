@@ -96,9 +96,9 @@ public final class Caller {
     this.client = isOfOpenNode ? ClientNetwork.of(origin.address()) : named;
   }
 
-  private Caller(Caller whole, boolean isInParts, boolean isRestoring) {
+  private Caller(Caller whole, Origin origin, boolean isInParts, boolean isRestoring) {
     this.rights = whole.rights;
-    this.origin = whole.origin;
+    this.origin = origin;
     this.isCurrent = whole.isCurrent;
     this.log = whole.log;
     this.client = whole.client;
@@ -114,7 +114,15 @@ public final class Caller {
   /// The same caller, for the parts of a long request. The rate limit delays them, but never
   /// refuses them, because that would leave the request half done.
   public Caller inParts() {
-    return new Caller(this, true, isRestoring);
+    return new Caller(this, origin, true, isRestoring);
+  }
+
+  /// The same caller, for one of several operations that share a request.
+  ///
+  /// @param action describes the operation for the log
+  public Caller doing(Supplier<String> action) {
+    var own = new Origin(origin.address(), action, origin.readNanos());
+    return new Caller(this, own, isInParts, isRestoring);
   }
 
   /// The same caller, which says that it restores a closed cluster. Only a closed cluster serves
@@ -123,7 +131,7 @@ public final class Caller {
   /// @throws ProblemException if it is not an operator
   public Caller restoring() {
     require(Need.of(Role.OPERATOR));
-    return new Caller(this, isInParts, true);
+    return new Caller(this, origin, isInParts, true);
   }
 
   /// The name of its token. Without a token it is empty, or `anyone` on the node's own machine.

@@ -46,6 +46,7 @@ import io.trefoil.runtime.view.RoutesView;
 import io.trefoil.runtime.view.StatsView;
 import io.trefoil.runtime.view.TimelineView;
 import io.trefoil.runtime.view.TrafficView;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
@@ -63,6 +64,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -86,6 +88,7 @@ public class FakeFacade extends NodeFacade {
   private final Map<Key, Version> deletions = new HashMap<>();
   private final Queue<Outcome> script = new ArrayDeque<>();
   private final List<Request> requests = new ArrayList<>();
+  private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
   private long draws;
   private volatile UnaryOperator<Value> receiver;
   private final Queue<CommandResult> results = new ArrayDeque<>();
@@ -125,6 +128,13 @@ public class FakeFacade extends NodeFacade {
     hanging = false;
     timeOut();
     readiness = new Readiness(true, "The node is ready.", Map.of("epoch", 7L));
+  }
+
+  /// Lets the next request for a key wait until the result is run.
+  public Runnable hold(String key) {
+    var release = new CompletableFuture<Void>();
+    held.put(key, release);
+    return () -> release.complete(null);
   }
 
   /// Sets the outcome of the next request, whatever it is.
@@ -211,7 +221,15 @@ public class FakeFacade extends NodeFacade {
 
   @Override
   public Uni<Outcome> execute(Request request, Source source) {
-    return Uni.createFrom().item(() -> answer(request));
+    CompletableFuture<Void> release = held.remove(request.operation().key().text());
+    if (release == null) {
+      return Uni.createFrom().item(() -> answer(request));
+    }
+    Context context = Vertx.currentContext();
+    return Uni.createFrom()
+        .completionStage(release)
+        .emitOn(work -> context.runOnContext(_ -> work.run()))
+        .map(_ -> answer(request));
   }
 
   @Override

@@ -9,9 +9,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.json.JsonObject;
@@ -52,25 +50,41 @@ public final class BoundedJson {
             .streamReadConstraints(constraints)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
-    this.mapper =
-        JsonMapper.builder(factory).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    this.mapper = JsonMapper.builder(factory).build();
+  }
+
+  /// Makes something of a JSON object, from its first token to its last.
+  public interface Reader<T> {
+    /// @param json is at the beginning of the object
+    T read(JsonParser json) throws IOException;
+  }
+
+  /// Reads an object as a tree; see [#read].
+  public JsonObject parse(byte[] text, String what) {
+    JsonObject json = new JsonObject();
+    var fields = (Map<?, ?>) read(text, what, parser -> mapper.readValue(parser, Object.class));
+    fields.forEach((name, value) -> json.put((String) name, value));
+    return json;
   }
 
   /// Reads an object.
   ///
   /// @param what names the text in the message
   /// @throws ProblemException if it is none, or is beyond a limit
-  public JsonObject parse(byte[] text, String what) {
+  public <T> T read(byte[] text, String what, Reader<T> reader) {
     try (JsonParser parser = new ListCounter(mapper.createParser(text))) {
-      if (mapper.readValue(parser, Object.class) instanceof Map<?, ?> fields) {
-        JsonObject json = new JsonObject();
-        fields.forEach((name, value) -> json.put((String) name, value));
-        return json;
+      if (parser.nextToken() == JsonToken.START_OBJECT) {
+        T result = reader.read(parser);
+        if (parser.nextToken() == null) {
+          return result;
+        }
+      } else if (parser.hasCurrentToken()) {
+        parser.skipChildren();
+        throw ProblemException.badRequest(what + " is not a JSON object.");
       }
+      throw ProblemException.badRequest(what + " must have exactly one JSON object.");
     } catch (StreamConstraintsException beyond) {
       throw ProblemException.badRequest(what + " has " + excess(beyond) + ".");
-    } catch (MismatchedInputException _) {
-      throw ProblemException.badRequest(what + " must have exactly one JSON object.");
     } catch (IOException malformed) {
       String reason =
           malformed instanceof JsonProcessingException json
@@ -79,7 +93,6 @@ public final class BoundedJson {
       throw ProblemException.badRequest(
           what + " is not valid JSON: " + reason.replaceFirst(" \\([^(]*\\[Source.*", "") + ".");
     }
-    throw ProblemException.badRequest(what + " is not a JSON object.");
   }
 
   /// The refusal of a list with too many entries.
@@ -118,6 +131,15 @@ public final class BoundedJson {
         throw tooLong(within.getParent().getCurrentName());
       }
       return token;
+    }
+
+    @Override
+    public JsonParser skipChildren() throws IOException {
+      for (int depth = currentToken().isStructStart() ? 1 : 0; depth > 0; ) {
+        JsonToken token = nextToken();
+        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+      }
+      return this;
     }
   }
 }

@@ -39,12 +39,15 @@ public record JsonBody(JsonObject fields) {
 
   /// Refuses unsupported fields.
   public void requireKnown(List<String> known) {
-    for (String name : fields.fieldNames()) {
-      if (!known.contains(name)) {
-        throw ProblemException.badRequest(
-            "The field '%s' is unknown; possible fields: %s."
-                .formatted(name, String.join(", ", known)));
-      }
+    fields.fieldNames().forEach(name -> requireKnown(name, known));
+  }
+
+  /// Refuses a field that is not among the known ones.
+  public static void requireKnown(String name, List<String> known) {
+    if (!known.contains(name)) {
+      throw ProblemException.badRequest(
+          "The field '%s' is unknown; possible fields: %s."
+              .formatted(name, String.join(", ", known)));
     }
   }
 
@@ -91,7 +94,8 @@ public record JsonBody(JsonObject fields) {
     return Optional.ofNullable(value).map(type::cast);
   }
 
-  private static ProblemException wrongType(String name, String kind) {
+  /// The refusal of a field that is not of this kind, such as `a text`.
+  public static ProblemException wrongType(String name, String kind) {
     return ProblemException.badRequest("The field '" + name + "' must be " + kind + ".");
   }
 }

@@ -1,6 +1,7 @@
 package io.trefoil.api.http;
 
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.subscription.Cancellable;
 import io.trefoil.api.access.Callers;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.runtime.NodeFacade;
@@ -9,6 +10,7 @@ import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.trefoil.service.problem.ProblemKind.OperationEffect;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -58,6 +60,15 @@ public class ProblemAnswers {
   /// The key or prefix that [#nameKey] has noted; empty text if there is none.
   public static String keyOf(RoutingContext http) {
     return http.get(KEY, "");
+  }
+
+  /// Ends a response with a body, or with the problem of its failure. If the client leaves first,
+  /// the work is cancelled, so that operations which still wait are not begun.
+  public void answer(RoutingContext http, Uni<Buffer> body) {
+    Cancellable work = body.subscribe().with(http.response()::end, failure -> fail(http, failure));
+    if (!http.response().ended()) {
+      http.addEndHandler(_ -> work.cancel());
+    }
   }
 
   /// Answers a request that has failed, and that the framework does not route to a resource.
@@ -186,7 +197,8 @@ public class ProblemAnswers {
         .recoverWithItem(() -> knownNames(nodes));
   }
 
-  private List<String> knownNames(List<NodeId> nodes) {
+  /// The same without asking the node. After [#namesOf] has ended, it has the same result.
+  public List<String> knownNames(List<NodeId> nodes) {
     return nodes.stream().map(id -> names.getOrDefault(id, id.toString())).toList();
   }
 }

@@ -1,34 +1,29 @@
 package io.trefoil.api.kv;
 
 import io.trefoil.api.http.EntityTags;
-import io.trefoil.api.http.JsonBody;
 import io.trefoil.api.http.KeyEncoding;
 import io.trefoil.api.http.RequestOptions;
 import io.trefoil.api.http.TimeToLive;
 import io.trefoil.api.http.ValueBody;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
-import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.LimitSettings;
 import io.trefoil.service.IdempotencyKey;
 import io.trefoil.service.problem.ProblemException;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// One operation of a batch or a transaction. It has the methods, conditions and answers of a
-/// request of its own.
-///
-/// @param request what the node is asked
-record BatchOperation(Request request) {
+/// Makes a request for the node from one operation of a batch or a transaction. It has the methods
+/// and conditions of an HTTP request of its own, and the same [Request], so that either form can
+/// retry the other.
+final class BatchOperation {
 
   /// Fewer than in a header, because each of a thousand operations may have that many.
   private static final int MAX_TAGS = 10;
@@ -96,42 +91,43 @@ record BatchOperation(Request request) {
     EXPIRE
   }
 
+  private BatchOperation() {}
+
   /// Reads an operation.
   ///
   /// @param options those of the whole batch
   /// @throws ProblemException naming the field that is wrong
-  static BatchOperation parse(JsonObject json, RequestOptions options, LimitSettings limits) {
-    BatchOperation operation = parse(methodOf(json), json, options, limits);
-    if (operation.request.ttlMillis() == Request.KEEP_TTL) {
+  static Request parse(OperationFields fields, RequestOptions options, LimitSettings limits) {
+    Request request = parse(methodOf(fields), fields, options, limits);
+    if (request.ttlMillis() == Request.KEEP_TTL) {
       throw ProblemException.badRequest(
           "The field ttl cannot be 'keep' in a batch; send a transaction or a single PUT.");
     }
-    return operation;
+    return request;
   }
 
   /// Reads an operation of a transaction, as [#parse] does.
-  static BatchOperation parseInTransaction(
-      JsonObject json, RequestOptions options, LimitSettings limits) {
-    if (json.containsKey(IDEMPOTENCY_KEY)) {
+  static Request parseInTransaction(
+      OperationFields fields, RequestOptions options, LimitSettings limits) {
+    if (fields.has(IDEMPOTENCY_KEY)) {
       throw ProblemException.badRequest(
           "The field idempotencyKey is not for transactions; send the header Idempotency-Key.");
     }
-    Method method = methodOf(json);
-    if (method == Method.GET && namesCondition(json)) {
+    Method method = methodOf(fields);
+    if (method == Method.GET && namesCondition(fields)) {
       method = Method.CHECK;
-    } else if (method == Method.DELETE && !namesCondition(json)) {
+    } else if (method == Method.DELETE && !namesCondition(fields)) {
       method = Method.DELETE_IF_PRESENT;
     }
-    return parse(method, json, options, limits);
+    return parse(method, fields, options, limits);
   }
 
-  private static boolean namesCondition(JsonObject json) {
-    return json.containsKey(IF_MATCH) || json.containsKey(IF_NONE_MATCH);
+  private static boolean namesCondition(OperationFields fields) {
+    return fields.has(IF_MATCH) || fields.has(IF_NONE_MATCH);
   }
 
-  private static BatchOperation parse(
-      Method method, JsonObject json, RequestOptions options, LimitSettings limits) {
-    JsonBody fields = new JsonBody(json);
+  private static Request parse(
+      Method method, OperationFields fields, RequestOptions options, LimitSettings limits) {
     fields.requireKnown(
         switch (method) {
           case GET -> READ_FIELDS;
@@ -142,7 +138,7 @@ record BatchOperation(Request request) {
           case ADD -> ADD_FIELDS;
           case EXPIRE -> EXPIRE_FIELDS;
         });
-    Key key = KeyEncoding.key(() -> fields.optionalText(KEY).orElse(""));
+    Key key = KeyEncoding.key(() -> fields.text(KEY).orElse(""));
     Condition condition = conditionOf(method, fields);
     Operation operation =
         switch (method) {
@@ -151,60 +147,52 @@ record BatchOperation(Request request) {
           case CHECK -> new Operation.Check(key, condition);
           case DELETE, DELETE_IF_PRESENT -> new Operation.Delete(key, condition);
           case ADD ->
-              new Addition("field", name -> textOf(json, name))
-                  .parse(key, limits.valueBytes(), condition);
+              new Addition("field", fields::literal).parse(key, limits.valueBytes(), condition);
           case EXPIRE -> new Operation.Expire(key, condition);
         };
     long ttlMillis = ttlOf(fields, limits.ttl());
     IdempotencyKey idempotency =
-        fields.optionalText(IDEMPOTENCY_KEY).map(IdempotencyKey::parse).orElse(IdempotencyKey.NONE);
+        fields.text(IDEMPOTENCY_KEY).map(IdempotencyKey::parse).orElse(IdempotencyKey.NONE);
 
-    Request request =
-        new Request(
-            operation,
-            options.ack(),
-            idempotency.hash(),
-            idempotency.sequence(),
-            ttlMillis,
-            options.timeoutMillis(),
-            namesCondition(json));
-    return new BatchOperation(request);
+    return new Request(
+        operation,
+        options.ack(),
+        idempotency.hash(),
+        idempotency.sequence(),
+        ttlMillis,
+        options.timeoutMillis(),
+        namesCondition(fields));
   }
 
-  private static Optional<String> textOf(JsonObject json, String name) {
-    return json.containsKey(name)
-        ? Optional.of(String.valueOf(json.getValue(name)))
-        : Optional.empty();
-  }
-
-  private static long ttlOf(JsonBody fields, Duration most) {
-    Optional<String> left = fields.optionalText(TIME_LEFT);
+  private static long ttlOf(OperationFields fields, Duration most) {
+    Optional<String> left = fields.text(TIME_LEFT);
     if (left.isPresent()) {
-      if (fields.optionalText(TTL).isPresent()) {
+      if (fields.text(TTL).isPresent()) {
         throw ProblemException.badRequest(
             "The operation takes only one of the fields ttl and timeLeft.");
       }
       return TimeToLive.parseMillis("The field timeLeft", left.get());
     }
-    Optional<String> expire = fields.optionalText(EXPIRE);
+    Optional<String> expire = fields.text(EXPIRE);
     if (expire.isPresent()) {
       return TimeToLive.parseMillisOrNever("The field expire", expire.get(), most);
     }
     return fields
-        .optionalText(TTL)
+        .text(TTL)
         .map(text -> TimeToLive.parseMillisOrKeep("The field ttl", text, most))
         .orElse(0L);
   }
 
-  private static Method methodOf(JsonObject json) {
-    String text = new JsonBody(json).optionalText(METHOD).orElse("");
+  private static Method methodOf(OperationFields fields) {
+    fields.requireWellFormed();
+    String text = fields.text(METHOD).orElse("");
     return switch (text) {
       case "GET", "PUT", "DELETE" -> Method.valueOf(text);
       case "POST" -> {
-        if (json.containsKey(ADD)) {
+        if (fields.has(ADD)) {
           yield Method.ADD;
         }
-        yield json.containsKey(EXPIRE) ? Method.EXPIRE : Method.POST;
+        yield fields.has(EXPIRE) ? Method.EXPIRE : Method.POST;
       }
       default ->
           throw ProblemException.badRequest(
@@ -212,9 +200,9 @@ record BatchOperation(Request request) {
     };
   }
 
-  private static Condition conditionOf(Method method, JsonBody fields) {
-    Optional<String> match = fields.optionalText(IF_MATCH);
-    Optional<String> noneMatch = fields.optionalText(IF_NONE_MATCH);
+  private static Condition conditionOf(Method method, OperationFields fields) {
+    Optional<String> match = fields.text(IF_MATCH);
+    Optional<String> noneMatch = fields.text(IF_NONE_MATCH);
     if (noneMatch.isPresent() && (match.isPresent() || !noneMatch.get().equals("*"))) {
       throw ProblemException.badRequest(
           "The field ifNoneMatch can only be *, and not with the field ifMatch.");
@@ -240,15 +228,16 @@ record BatchOperation(Request request) {
   }
 
   private static byte[] encoded(String text) {
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
       throw ProblemException.badRequest("The field value has one half of a character.");
     }
-    return text.getBytes(StandardCharsets.UTF_8);
+    return bytes;
   }
 
-  private static Value valueOf(JsonBody fields, LimitSettings limits) {
-    Optional<String> text = fields.optionalText(ValueJson.TEXT);
-    Optional<String> base64 = fields.optionalText(ValueJson.BASE64);
+  private static Value valueOf(OperationFields fields, LimitSettings limits) {
+    Optional<String> text = fields.text(ValueJson.TEXT);
+    Optional<String> base64 = fields.text(ValueJson.BASE64);
     if (text.isPresent() == base64.isPresent()) {
       throw ProblemException.badRequest(
           text.isPresent()
@@ -261,7 +250,7 @@ record BatchOperation(Request request) {
     }
     String contentType =
         fields
-            .optionalText(ValueJson.CONTENT_TYPE)
+            .text(ValueJson.CONTENT_TYPE)
             .filter(type -> !type.isBlank())
             .map(type -> ValueBody.requireMediaType("The field contentType", type))
             .orElse(Value.OCTETS);
@@ -274,26 +263,5 @@ record BatchOperation(Request request) {
     } catch (IllegalArgumentException _) {
       throw ProblemException.badRequest("The field base64 is not base64.");
     }
-  }
-
-  /// The answer in JSON.
-  ///
-  /// @throws ProblemException if the operation was not done
-  JsonObject answer(Outcome outcome) {
-    if (request.operation() instanceof Operation.Check
-        && outcome instanceof Outcome.Found(var found, _)) {
-      var json = new JsonObject().put("status", 200);
-      found.ifPresent(record -> json.put("version", record.version().tag()));
-      return json;
-    }
-    if (!(request.operation() instanceof Operation.Get || outcome instanceof Outcome.Found)) {
-      return new WriteAnswers(request).json(outcome);
-    }
-    Record record = ReadAnswers.record(outcome);
-    JsonObject json =
-        ValueJson.putExpiry(
-            new JsonObject().put("status", 200).put("version", record.version().tag()),
-            record.expiresAtMillis());
-    return ValueJson.put(json, record.value().orElseThrow());
   }
 }

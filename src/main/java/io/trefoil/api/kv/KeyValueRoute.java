@@ -1,7 +1,6 @@
 package io.trefoil.api.kv;
 
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.subscription.Cancellable;
 import io.trefoil.api.access.Callers;
 import io.trefoil.api.http.Conditions;
 import io.trefoil.api.http.EntityTags;
@@ -24,6 +23,7 @@ import io.trefoil.core.operation.OperationList;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.runtime.settings.TrefoilSettings;
+import io.trefoil.service.Caller;
 import io.trefoil.service.KeyService;
 import io.trefoil.service.problem.ProblemException;
 import io.vertx.core.MultiMap;
@@ -79,17 +79,11 @@ public class KeyValueRoute {
     this.mostTtl = settings.limits().ttl();
   }
 
-  /// Answers a request. An operation that still waits is not begun when its client has left.
+  /// Answers a request.
   ///
   /// @throws ProblemException if it is refused at once
   public void handle(RoutingContext http) {
-    Cancellable work =
-        answer(http)
-            .subscribe()
-            .with(http.response()::end, failure -> problems.fail(http, failure));
-    if (!http.response().ended()) {
-      http.addEndHandler(_ -> work.cancel());
-    }
+    problems.answer(http, answer(http));
   }
 
   /// The body of the answer. Its status and its headers are set by then.
@@ -243,9 +237,15 @@ public class KeyValueRoute {
   }
 
   private Uni<Outcome> execute(RoutingContext http, Request request) {
+    return execute(service, Callers.of(http), http, request);
+  }
+
+  /// Executes an operation that counts as a request of its own.
+  static Uni<Outcome> execute(
+      KeyService service, Caller caller, RoutingContext http, Request request) {
     return RequestOptions.namesTimeout(http.request().headers())
-        ? service.execute(Callers.of(http), request)
-        : service.executeWithDefaultTimeout(Callers.of(http), request);
+        ? service.execute(caller, request)
+        : service.executeWithDefaultTimeout(caller, request);
   }
 
   private static Consistency consistencyOf(QueryParameters parameters) {

@@ -9,6 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
 
 /// Values in JSON: as `value` if the bytes are UTF-8 text, else as `base64`. Text has no control
 /// characters but tabs and line ends: JSON needs six bytes for each of the others. The media type
@@ -59,20 +60,25 @@ public final class ValueJson {
 
   /// Adds a value to an object.
   public static JsonObject put(JsonObject json, Value value) {
-    json.put(CONTENT_TYPE, value.contentType());
+    Map.Entry<String, String> field = field(value);
+    return json.put(CONTENT_TYPE, value.contentType()).put(field.getKey(), field.getValue());
+  }
+
+  /// The name and the text of the field with a value's bytes.
+  static Map.Entry<String, String> field(Value value) {
     if (hasControls(value.bytes())) {
-      return putBase64(json, value);
+      return base64(value);
     }
     try {
       ByteBuffer bytes = ByteBuffer.wrap(value.bytes());
-      return json.put(TEXT, StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
+      return Map.entry(TEXT, StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
     } catch (CharacterCodingException _) {
-      return putBase64(json, value);
+      return base64(value);
     }
   }
 
-  private static JsonObject putBase64(JsonObject json, Value value) {
-    return json.put(BASE64, Base64.getEncoder().encodeToString(value.bytes()));
+  private static Map.Entry<String, String> base64(Value value) {
+    return Map.entry(BASE64, Base64.getEncoder().encodeToString(value.bytes()));
   }
 
   private static boolean hasControls(byte... bytes) {

@@ -14,7 +14,6 @@ import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Optional;
@@ -35,7 +34,7 @@ record WriteAnswers(Request request) {
     Outcome.Done done = done(outcome);
     Operation operation = request.operation();
     response.setStatusCode(status());
-    if (creates() && !request.namesCondition()) {
+    if (hasLocation()) {
       response.putHeader(
           HttpHeaders.LOCATION, KeyEncoding.write(operation.key(), KeyValueRoute.ROOT));
     }
@@ -51,18 +50,9 @@ record WriteAnswers(Request request) {
     return Buffer.buffer(0);
   }
 
-  /// The same answer in a batch.
-  JsonObject json(Outcome outcome) {
-    Outcome.Done done = done(outcome);
-    JsonObject json = new JsonObject().put("status", status());
-    if (!(request.operation() instanceof Operation.Delete)) {
-      json.put("version", done.version().tag());
-    }
-    json.put("acknowledgements", done.acknowledgements());
-    if (request.operation() instanceof Operation.Add) {
-      json.put(ValueJson.TEXT, Long.toString(Operation.Add.number(done.reply().orElseThrow())));
-    }
-    return json;
+  /// Whether the answer says where the new key is.
+  boolean hasLocation() {
+    return creates() && !request.namesCondition();
   }
 
   private boolean creates() {
@@ -70,14 +60,15 @@ record WriteAnswers(Request request) {
         && put.condition() instanceof Condition.Absent;
   }
 
-  private int status() {
+  int status() {
     if (request.operation() instanceof Operation.Add) {
       return 200;
     }
     return creates() ? 201 : 204;
   }
 
-  private Outcome.Done done(Outcome outcome) {
+  /// @throws ProblemException unless it was done
+  Outcome.Done done(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Done done -> done;
       case Outcome.Refused(Optional<Version> current) ->

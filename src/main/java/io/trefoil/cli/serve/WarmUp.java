@@ -165,6 +165,17 @@ final class WarmUp {
   private void sendHttp(Kind kind, OwnPort port) throws IOException {
     String headers = "Authorization: Bearer " + token + "\r\n" + NO_TRACE;
     String expiring = headers + "Trefoil-TTL: " + TTL_SECONDS + "s\r\n";
+    String lines = headers + "Content-Type: application/x-ndjson\r\n";
+    // A busy Java client sends its calls in unordered batches.
+    if ((kind == Kind.READ || kind == Kind.WRITE_ONCE)
+        && ThreadLocalRandom.current().nextBoolean()) {
+      String operation =
+          kind == Kind.READ
+              ? "{\"method\":\"GET\",\"key\":\"" + key() + "\"}"
+              : put(key(), ",\"idempotencyKey\":\"" + UUID.randomUUID() + "\"");
+      port.http("POST /v1/kv:unordered", lines, operation);
+      return;
+    }
     switch (kind) {
       case READ -> port.http("GET /v1/kv/" + key(), headers, "");
       case WRITE -> port.http("PUT /v1/kv/" + key(), expiring, VALUE);
@@ -173,14 +184,17 @@ final class WarmUp {
               "PUT /v1/kv/" + key(),
               expiring + "Idempotency-Key: " + UUID.randomUUID() + "\r\n",
               VALUE);
-      case TRANSACTION -> {
-        String put = "{\"method\":\"PUT\",\"key\":\"%s\",\"value\":\"v\",\"ttl\":\"%ds\"}\n";
-        port.http(
-            "POST /v1/kv:transaction",
-            headers + "Content-Type: application/x-ndjson\r\n",
-            put.formatted(key(), TTL_SECONDS) + put.formatted(key() + "b", TTL_SECONDS));
-      }
+      case TRANSACTION ->
+          port.http("POST /v1/kv:transaction", lines, put(key(), "") + put(key() + "b", ""));
     }
+  }
+
+  /// A line of a batch.
+  ///
+  /// @param more further fields, each after a comma
+  private static String put(String key, String more) {
+    return "{\"method\":\"PUT\",\"key\":\"%s\",\"value\":\"v\",\"ttl\":\"%ds\"%s}\n"
+        .formatted(key, TTL_SECONDS, more);
   }
 
   private void sendResp(Kind kind, OwnPort port) throws IOException {

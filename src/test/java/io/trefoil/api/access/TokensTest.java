@@ -310,8 +310,9 @@ class TokensTest extends ApiTest {
     assertEquals("reader: reader\n", console.out());
   }
 
-  @Test
-  void aBatchFailsOnlyWhereTheTokenMayNot() {
+  @ParameterizedTest
+  @CsvSource({"/v1/kv:batch", "/v1/kv:unordered"})
+  void aBatchFailsOnlyWhereTheTokenMayNot(String path) {
     as("shop")
         .body(
             """
@@ -320,7 +321,7 @@ class TokensTest extends ApiTest {
               {"method": "PUT", "key": "products/1", "value": "x"},
               {"method": "GET", "key": "customers/1"}]}
             """)
-        .post("/v1/kv:batch")
+        .post(path)
         .then()
         .statusCode(200)
         .body("outcomes", hasSize(3))

@@ -104,6 +104,19 @@ class TrafficTest {
             });
   }
 
+  @ParameterizedTest
+  @CsvSource({"GET, shared/read", "PATCH, shared/refused"})
+  void anOperationOfAnUnorderedBatchCountsForItsKey(String method, String key) {
+    String body = "{\"operations\":[{\"method\":\"%s\",\"key\":\"%s\"}]}".formatted(method, key);
+    await()
+        .atMost(WaitLimit.MAX_WAIT)
+        .untilAsserted(
+            () -> {
+              IntStream.range(0, 50).forEach(_ -> request().body(body).post("/v1/kv:unordered"));
+              traffic().body("keys.name", hasItem(key));
+            });
+  }
+
   @Test
   void aCountHasTheBytesOfKeysAndValues() {
     request().body("12345").put("/v1/kv/sized/a");

@@ -43,6 +43,8 @@ class DescribedStatusesTest extends ApiTest {
           "POST /v1/kv:transaction 409",
           "POST /v1/kv:transaction 412",
           "POST /v1/kv:batch 429",
+          "POST /v1/kv:unordered 408",
+          "POST /v1/kv:unordered 429",
           "POST /v1/kv:announce 429",
           "POST /v1/kv:ingest 429",
           "GET /v1/cluster/events 200",
@@ -120,7 +122,7 @@ class DescribedStatusesTest extends ApiTest {
           default -> "";
         };
     switch (operation.path()) {
-      case "/v1/kv:batch", "/v1/kv:transaction" ->
+      case "/v1/kv:batch", "/v1/kv:unordered", "/v1/kv:transaction" ->
           request.body(
               "{\"operations\":[{\"method\":\"%s\",\"key\":\"k\"}]}"
                   .formatted(status == 520 ? "DELETE" : "GET"));

@@ -123,6 +123,7 @@ class DescriptionIT {
               "addToValue 200",
               "expireValue 204",
               "runBatch 200",
+              "runUnorderedBatch 200",
               "runTransaction 200",
               "announce 204"),
           answers);

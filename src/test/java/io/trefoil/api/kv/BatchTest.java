@@ -206,8 +206,8 @@ class BatchTest extends ApiTest {
   @CsvSource({
     "/v1/kv:batch, If-None-Match, *",
     "/v1/kv:batch, Idempotency-Key, once",
-    TransactionResource.ROOT + ", If-None-Match, *",
-    TransactionResource.ROOT + ", Trefoil-Ack, all"
+    TransactionRoute.ROOT + ", If-None-Match, *",
+    TransactionRoute.ROOT + ", Trefoil-Ack, all"
   })
   void aHeaderThatWouldNotProtectTheWritesIsRefused(String path, String header, String value) {
     String body =

@@ -22,15 +22,14 @@ import io.trefoil.service.problem.Problem;
 import io.trefoil.service.problem.ProblemException;
 import io.trefoil.service.problem.ProblemKind;
 import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -38,32 +37,36 @@ import java.util.stream.IntStream;
 
 /// Carries out the operations of a batch atomically, as docs/reference/http.md describes.
 @Singleton
-@Path(TransactionResource.ROOT)
-public class TransactionResource {
+public class TransactionRoute {
   /// The path of transactions.
   public static final String ROOT = KeyValueRoute.ROOT + ":transaction";
 
   private final KeyService service;
+  private final ProblemAnswers problems;
   private final LimitSettings limits;
-  private final BatchFormat format;
+  private final BatchReader reader;
 
   @Inject
-  TransactionResource(KeyService service, TrefoilSettings settings) {
+  TransactionRoute(KeyService service, ProblemAnswers problems, TrefoilSettings settings) {
     this.service = service;
+    this.problems = problems;
     this.limits = settings.limits();
-    this.format =
-        new BatchFormat(Math.min(limits.batchRequests(), Operation.Transaction.MAX_SIZE), "");
+    this.reader =
+        new BatchReader(Math.min(limits.batchRequests(), Operation.Transaction.MAX_SIZE), "");
   }
 
   /// Applies all operations in the body, or none.
-  @POST
-  public Uni<Response> run(@Context RoutingContext context) {
-    RequestOptions options = optionsOf(context.request().headers());
-    QueryParameters.parse(RequestTarget.of(context).query(), List.of());
-    Function<Value, Uni<? extends Response>> work = body -> run(body, options, context);
-    return ValueBody.isCostly(context.request())
-        ? ValueBody.useInTurn(context, service, limits.batchBytes(), options.timeoutMillis(), work)
-        : ValueBody.use(context, service, limits.batchBytes(), work);
+  ///
+  /// @throws ProblemException if the request is refused at once
+  public void handle(RoutingContext http) {
+    RequestOptions options = optionsOf(http.request().headers());
+    QueryParameters.parse(RequestTarget.of(http).query(), List.of());
+    Function<Value, Uni<? extends Buffer>> work = body -> run(body, options, http);
+    problems.answer(
+        http,
+        ValueBody.isCostly(http.request())
+            ? ValueBody.useInTurn(http, service, limits.batchBytes(), options.timeoutMillis(), work)
+            : ValueBody.use(http, service, limits.batchBytes(), work));
   }
 
   private static RequestOptions optionsOf(MultiMap headers) {
@@ -79,13 +82,13 @@ public class TransactionResource {
     return options;
   }
 
-  private Uni<Response> run(Value body, RequestOptions options, RoutingContext http) {
+  private Uni<Buffer> run(Value body, RequestOptions options, RoutingContext http) {
     var transaction = new OperationList(parse(body, options, http));
     ProblemAnswers.nameKey(http, transaction.key().text());
     if (transaction.bytes() > Operation.Transaction.MAX_WRITE_BYTES) {
       throw OutcomeProblems.invalid(ChangeResult.Cause.TRANSACTION_TOO_LARGE);
     }
-    Function<List<JsonObject>, Response> form = BatchFormat.answerTo(body);
+    boolean isLines = BatchReader.isLines(body);
     return service
         .transact(Callers.of(http), options.request(transaction))
         .map(
@@ -94,17 +97,17 @@ public class TransactionResource {
         .map(
             outcome ->
                 outcome.isCommitted()
-                    ? form.apply(answers(transaction, outcome))
-                    : refusal(transaction, outcome));
+                    ? new BatchWriter(isLines, problems)
+                        .all(results(transaction, outcome), http.response())
+                    : refusal(transaction, outcome, http.response()));
   }
 
   private List<Request> parse(Value body, RequestOptions options, RoutingContext http) {
     List<Request> operations = new ArrayList<>();
-    for (Object each : format.operations(body)) {
+    for (OperationFields each : reader.operations(body)) {
       try {
-        JsonObject json = BatchFormat.objectOf(each);
-        ProblemAnswers.nameKey(http, BatchFormat.keyOf(json));
-        operations.add(BatchOperation.parseInTransaction(json, options, limits).request());
+        ProblemAnswers.nameKey(http, each.key());
+        operations.add(BatchOperation.parseInTransaction(each, options, limits));
       } catch (ProblemException wrong) {
         throw new ProblemException(
             Problem.of(
@@ -115,23 +118,18 @@ public class TransactionResource {
     return operations;
   }
 
-  private static List<JsonObject> answers(OperationList transaction, Outcome.Transacted outcome) {
+  private static List<OperationResult> results(
+      OperationList transaction, Outcome.Transacted outcome) {
     return IntStream.range(0, transaction.size())
-        .mapToObj(i -> answer(transaction.operations().get(i), outcome.outcomes().get(i)))
+        .mapToObj(
+            i -> OperationResult.of(transaction.operations().get(i), outcome.outcomes().get(i)))
         .toList();
-  }
-
-  private static JsonObject answer(Request operation, Outcome outcome) {
-    try {
-      return new BatchOperation(operation).answer(outcome);
-    } catch (ProblemException problem) {
-      return problem.problem().json(List.of());
-    }
   }
 
   /// The problem of a transaction whose operations have failed. The first of them gives it its
   /// kind.
-  private static Response refusal(OperationList transaction, Outcome.Transacted outcome) {
+  private static Buffer refusal(
+      OperationList transaction, Outcome.Transacted outcome, HttpServerResponse response) {
     List<Outcome> outcomes = outcome.outcomes();
     int[] indexes =
         IntStream.range(0, outcomes.size())
@@ -140,11 +138,12 @@ public class TransactionResource {
     var failed = new JsonArray();
     for (int i : indexes) {
       Request operation = transaction.operations().get(i);
+      var result = (OperationResult.Failed) OperationResult.of(operation, outcomes.get(i));
       failed.add(
           new JsonObject()
               .put("index", i)
               .put("key", operation.operation().key().text())
-              .mergeIn(answer(operation, outcomes.get(i))));
+              .mergeIn(result.problem().json(List.of())));
     }
     ProblemKind kind =
         outcomes.get(indexes[0]) instanceof Outcome.Invalid(var cause)
@@ -157,9 +156,7 @@ public class TransactionResource {
                 indexes[0],
                 failed.getJsonObject(0).getString("key"),
                 indexes.length == 1 ? "" : " and %d more".formatted(indexes.length - 1));
-    return BatchFormat.response(
-        kind.status(),
-        Problem.MEDIA_TYPE,
-        Problem.of(kind, detail).json(List.of()).put("failed", failed).toBuffer());
+    response.setStatusCode(kind.status()).putHeader(HttpHeaders.CONTENT_TYPE, Problem.MEDIA_TYPE);
+    return Problem.of(kind, detail).json(List.of()).put("failed", failed).toBuffer();
   }
 }
