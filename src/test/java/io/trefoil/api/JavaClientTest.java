@@ -20,6 +20,7 @@ import io.trefoil.client.Operation;
 import io.trefoil.client.Outcome;
 import io.trefoil.client.RefusedException;
 import io.trefoil.client.Trefoil;
+import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TypedEntry;
 import io.trefoil.client.Value;
 import io.trefoil.client.WriteOptions;
@@ -64,14 +65,20 @@ class JavaClientTest {
 
   @AfterEach
   void close() {
+    store.deletePrefix("java/");
     store.close();
   }
 
-  private static Trefoil client() {
-    return Trefoil.builder()
-        .endpoints("localhost:" + RestAssured.port)
-        .timeout(WaitLimit.MAX_WAIT)
-        .build();
+  private Trefoil client() {
+    return open(builder());
+  }
+
+  static TrefoilBuilder builder() {
+    return Trefoil.builder().endpoints("localhost:" + RestAssured.port).timeout(WaitLimit.MAX_WAIT);
+  }
+
+  Trefoil open(TrefoilBuilder builder) {
+    return builder.build();
   }
 
   record Session(String user) {}
@@ -142,13 +149,14 @@ class JavaClientTest {
 
   @Test
   void aSessionAppliesEachNumberOnceAndInOrder() {
+    String key = "java/numbers/" + getClass().getSimpleName();
     List<Integer> statuses =
         Stream.of("a:2", "a:2", "a:3", "a:2", "b:2", "a:0", "a", "7", "a:100000000000000")
-            .map(end -> addOne("java/session", "Idempotency-Key", "trefoil-session:" + end))
+            .map(end -> addOne(key, "Idempotency-Key", "trefoil-session:" + end))
             .toList();
 
     assertEquals(List.of(200, 200, 200, 520, 200, 400, 400, 400, 400), statuses);
-    assertEquals("3", store.get("java/session").orElseThrow().text());
+    assertEquals("3", store.get(key).orElseThrow().text());
   }
 
   private static int addOne(String key, String header, String value) {

@@ -67,7 +67,6 @@ class ByNameTest {
           // Bytes.
           "api.http.SharedBody.response -> Response.ok",
           "api.http.ProblemAnswers.of -> ResponseBuilder.entity",
-          "api.kv.BatchFormat.response -> Response.ok",
           "api.snapshot.IngestResource.answer -> Response.ok",
           "api.snapshot.SnapshotResource.binary -> Response.ok",
           "api.snapshot.SnapshotResource.json -> Response.ok",
@@ -80,6 +79,7 @@ class ByNameTest {
           "cli.backup.file.Manifest.encode -> ObjectWriter.writeValueAsBytes",
           "cli.load.LoadState.save -> ObjectMapper.writeValueAsBytes",
           "client.http.Json.bytes -> ObjectMapper.writeValueAsBytes",
+          "client.http.Json.lines -> ObjectWriter.writeValues",
           // Registered by Quarkus (PackagedIT) and in reachability-metadata.json (ConsoleIT).
           "api.http.PackagedFiles.read -> Class.getResourceAsStream",
           // Registered in reachability-metadata.json (InitIT).

@@ -277,7 +277,19 @@ public final class Operation<T> {
             default -> call.with(HttpCall.IDEMPOTENCY_KEY, value);
           };
     }
-    return contentType().isPresent() ? call.with("Content-Type", contentType().get()) : call;
+    call = contentType().isPresent() ? call.with("Content-Type", contentType().get()) : call;
+    return isShareable() ? call.shareableAs(this::json) : call;
+  }
+
+  /**
+   * A batch offers no reads with options, and no writes that keep the expiry. The renewal of a lock
+   * must not depend on other calls.
+   */
+  private boolean isShareable() {
+    return !key().startsWith(Lock.PREFIX)
+        && (isRead()
+            ? request.parameter().isEmpty() && options.fields.isEmpty()
+            : !"keep".equals(options.fields.get("ttl")));
   }
 
   T resultOf(Answer.Done done) {

@@ -27,10 +27,10 @@ public sealed interface Answer {
   /** The request succeeded. */
   final class Done implements Answer, Response {
     private final URI endpoint;
-    private final HttpReply response;
+    private final CallReply response;
     private volatile @Nullable JsonNode json;
 
-    Done(URI endpoint, HttpReply response) {
+    Done(URI endpoint, CallReply response) {
       this.endpoint = endpoint;
       this.response = response;
     }

@@ -61,6 +61,11 @@ public final class ClusterBinding {
     return current;
   }
 
+  /** Whether the client has moved since it was in this cluster. */
+  boolean hasLeft(Cluster earlier) {
+    return earlier.moves != current.moves;
+  }
+
   /** Keeps the first id. Of that cluster, it also records from which ones it descends. */
   synchronized void learn(String id, List<String> ancestors) {
     if (current.id.isEmpty() && !id.isEmpty()) {

@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Keeps a client's {@link Routes} and its list of nodes current, for as long as the client is used
@@ -132,20 +134,27 @@ final class Discovery {
     for (Node node : nodes.all) {
       Set<URI> own = resolved.computeIfAbsent(node.endpoint, Endpoint::resolved);
       known.add(node.isSuspect() ? "" : node.name);
-      if (unknown
-          .values()
-          .removeIf(
-              address ->
-                  !Collections.disjoint(
-                      own, resolved.computeIfAbsent(address, Endpoint::resolved)))) {
+      Predicate<URI> isOwn =
+          address ->
+              !Collections.disjoint(own, resolved.computeIfAbsent(address, Endpoint::resolved));
+      if (unknown.values().removeIf(isOwn)) {
         directScheme = node.endpoint.getScheme();
       }
+      setDirect(node, advertised.stream().anyMatch(isOwn));
     }
     unknown.keySet().removeAll(known);
     unknown.values().stream()
         .filter(
             address -> address.getScheme().equals(directScheme) && !failedAt.containsKey(address))
         .forEach(address -> learn(address, routes.cluster()));
+  }
+
+  private void setDirect(Node node, boolean isDirect) {
+    if (isDirect) {
+      node.share(nodes, Sharing.Rules.DEFAULT);
+    } else {
+      node.sharing = Optional.empty();
+    }
   }
 
   /**
@@ -161,6 +170,7 @@ final class Discovery {
         .thenAccept(
             sign -> {
               if (sign == Node.Sign.READY) {
+                setDirect(node, true);
                 nodes.add(node);
               } else if (node.name.isEmpty()) {
                 failedAt.put(address, System.nanoTime());

@@ -112,6 +112,11 @@ final class Exchange {
     }
   }
 
+  /** The status and the headers of the response, while its lines are received. */
+  HttpReply head() {
+    return new HttpReply(requireNonNull(head), new byte[0]);
+  }
+
   private HttpReply proceed(int millis, @Nullable Lines lines, boolean mayReuse)
       throws IOException, InterruptedException {
     if (failure != null) {
@@ -176,7 +181,7 @@ final class Exchange {
           response.getEntity() == null
               ? InputStream.nullInputStream()
               : response.getEntity().getContent();
-      if (lines != null && new HttpReply(response, new byte[0]).isSuccess()) {
+      if (lines != null && head().isSuccess()) {
         var text = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String line = text.readLine(); line != null; line = text.readLine()) {
           lines.put(line);

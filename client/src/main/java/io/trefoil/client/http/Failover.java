@@ -3,44 +3,27 @@ package io.trefoil.client.http;
 import io.trefoil.client.OutcomeKind;
 import io.trefoil.client.RequestProblem;
 import io.trefoil.client.http.HttpCall.Repeat;
+import io.trefoil.client.http.OpenAttempts.Answered;
 import io.trefoil.client.http.WriteDoubt.InDoubt;
 import io.trefoil.client.http.WriteDoubt.Unknown;
-import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one request to one node after another, until it has an outcome or its time is over. The
- * outcome of each failure says what is safe, so a caller chooses only the time. An instance serves
- * one request, and runs on the caller's thread. The HTTP exchanges, called <i>attempts</i>, move to
- * other threads if they take long.
+ * Decides when a request is sent to another node, until it has an outcome or its time is over. An
+ * instance serves one request, and runs on the caller's thread. {@link Rounds} has the order of the
+ * nodes and the times, {@link OpenAttempts} the HTTP exchanges that are under way, and {@link
+ * Failures} what the others have shown.
  *
- * <h2>When the next node is asked</h2>
- *
- * <p>In a <i>round</i>, each node is asked once. Rounds are separated by growing pauses ({@link
- * RetryPolicy}). The next attempt begins when every earlier one has failed or is <i>stuck</i>: its
- * node does not pass a probe ({@link Node#isSilent}), or it has taken longer than a healthy node
- * would ({@link #isOverdue}). A stuck attempt is not cancelled, and the first answer that settles
- * the request wins. So mistaking a busy node for a frozen one costs only one extra request.
- *
- * <p>Only temporary failures lead to another attempt: no answer, 408, 429 and 5xx. Any other answer
- * ends the request.
+ * <p>The next attempt begins when every earlier one has failed or is stuck. Only temporary failures
+ * lead to another attempt: no answer, 408, 429 and 5xx. Any other answer ends the request.
  *
  * <h2>When the cluster is overloaded</h2>
  *
- * <p>The next round waits for the longest {@code Retry-After} of this one. A 429 also pauses its
- * node for the client's other requests ({@link #nextNode}). Attempts that add load need a token of
+ * <p>A 429 pauses its node for all requests of the client. Attempts that add load need a token of
  * the client's {@link RetryBudget} ({@link #needsToken}). A request that meets a pause or an empty
  * budget waits, and fails only when its time is over.
  *
@@ -57,42 +40,34 @@ import java.util.concurrent.TimeUnit;
  */
 final class Failover {
 
-  /** An attempt is not stuck before it has taken this many times the usual latency. */
-  private static final int USUAL_LATENCIES = 3;
+  private enum State {
+    /** A round begins, and the client must first know its cluster. */
+    SEARCHING,
+    /** The next node may be asked. */
+    DUE,
+    /** An attempt is under way, or a pause. */
+    WAITING,
+    /** The time is over, or no attempt is left that could succeed. */
+    OVER
+  }
 
   private final Nodes nodes;
   private final RetryPolicy policy;
   private final Stopwatch stopwatch;
-  private final double jitter = RetryPolicy.jitter();
 
   /** The throttle of the bulk job to which this request belongs. */
   private final Optional<Throttle> throttle;
 
-  private long deadline;
-
-  /** No new round begins after this time. */
-  private long lastRoundAt;
-
-  /** The nodes that are still to be asked in this round, the next one first. */
-  private final Deque<Node> round;
-
-  /** The attempts whose answer has not been handled yet, oldest first. */
-  private final List<Attempt> open = new ArrayList<>();
-
-  private final BlockingQueue<Answered> answered = new LinkedBlockingQueue<>();
-
-  /** For each node, the most informative failure after which it had certainly done nothing. */
-  private final Map<Node, RequestProblem> problems = new LinkedHashMap<>();
-
+  private final Rounds rounds;
+  private final Failures failures;
+  private final OpenAttempts open;
   private final Set<Node> probed = new HashSet<>();
-
-  /** The nodes of the client when this request last looked. */
-  private List<Node> known;
 
   // Both are set when a request is sent, before anything reads them.
   @SuppressWarnings("NullAway.Init")
   private HttpCall call;
 
+  /** The attempt that was answered last. */
   @SuppressWarnings("NullAway.Init")
   private Attempt last;
 
@@ -102,34 +77,15 @@ final class Failover {
   /** The last round before which the client has looked for its cluster. */
   private int searchedRound = -1;
 
-  private int attempts;
-  private int rounds;
-  private long pauseEnd = System.nanoTime();
-  private Duration requestedPause = Duration.ZERO;
-
-  /**
-   * How long the last attempt took that got an HTTP error with the outcome "not done"; 0 if there
-   * was none. The next attempt is expected to take as long.
-   */
-  private long failureNanos;
-
-  private boolean hasReconnected;
-
-  /** The doubt that the ended attempts have left. {@link #mayRepeat} adds the open ones. */
-  private WriteDoubt doubt = WriteDoubt.None.INSTANCE;
-
-  private record Answered(Attempt attempt, Answer answer) {}
-
   Failover(Nodes nodes, List<Node> firstRound, RetryPolicy policy, Optional<Throttle> throttle) {
     this.nodes = nodes;
     this.throttle = throttle;
     this.policy = policy;
     this.stopwatch = new Stopwatch(nodes.wallClock);
-    this.round = new ArrayDeque<>(firstRound);
-    this.known = nodes.all;
+    this.rounds = new Rounds(nodes, firstRound, policy, now());
+    this.failures = new Failures(nodes);
+    this.open = new OpenAttempts(nodes, failures);
     this.cluster = nodes.binding.current();
-    this.deadline = policy.deadline(System.nanoTime());
-    this.lastRoundAt = policy.lastRoundAt(System.nanoTime(), nodes.areLost);
   }
 
   /** Sends a request until it is settled or the time is over. */
@@ -148,33 +104,13 @@ final class Failover {
    * operations; the calls share the deadline and the rounds.
    */
   Answer sendParts(HttpCall request) {
-    long begun = System.nanoTime();
+    long begun = now();
     Answer answer = answerTo(request);
     nodes.observer.onAnswer(
         request.isRead(),
         answer instanceof Answer.Failed failed ? Optional.of(failed.problem()) : Optional.empty(),
-        Duration.ofNanos(System.nanoTime() - begun));
+        Duration.ofNanos(now() - begun));
     return answer;
-  }
-
-  private Answer answerTo(HttpCall request) {
-    call = request;
-    doubt = doubt.carriedOver();
-    Optional<Answer> settled;
-    try {
-      settled = settle();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      settled = Optional.of(own("interrupted", "interrupted before an answer arrived"));
-    } finally {
-      abandonOpenAttempts();
-    }
-    Answer answer = settled.orElseGet(this::giveUp);
-    nodes.areLost =
-        settled.isEmpty() && problems.values().stream().allMatch(problem -> problem.status() == 0);
-    return answer instanceof Answer.Failed failed
-        ? new Answer.Failed(withDoubt(failed.problem()))
-        : answer;
   }
 
   /**
@@ -182,25 +118,24 @@ final class Failover {
    * the write. Other problems are returned unchanged.
    */
   RequestProblem withDoubt(RequestProblem problem) {
-    return doubt.applyTo(problem);
+    return failures.doubt().applyTo(problem);
   }
 
   /**
    * Records what became of the operations in the last, otherwise successful answer to a batch.
    *
    * @param completed how many need no retry
-   * @param failures the problems of those that are to be sent again
+   * @param problems those of the operations that are to be sent again
    */
-  void partsAnswered(int completed, List<RequestProblem> failures) {
+  void partsAnswered(int completed, List<RequestProblem> problems) {
     if (completed > 0) {
       creditBudget();
     }
     // An answer that waited for keys without a quorum is late however small the load is.
     boolean lacksQuorum =
-        failures.stream().anyMatch(problem -> problem.name().equals("quorum-unavailable"));
-    throttle.ifPresent(
-        job -> job.answered(lacksQuorum ? System.nanoTime() : last.startedAt, completed));
-    failures.forEach(problem -> note(last, problem));
+        problems.stream().anyMatch(problem -> problem.name().equals("quorum-unavailable"));
+    throttle.ifPresent(job -> job.answered(lacksQuorum ? now() : last.startedAt, completed));
+    problems.forEach(problem -> note(last, problem));
   }
 
   /**
@@ -208,129 +143,151 @@ final class Failover {
    * idempotency time then no longer limits their retries.
    */
   void endDoubt() {
-    doubt = WriteDoubt.None.INSTANCE;
+    failures.endDoubt();
   }
 
   /** Makes the node that answered last the next one to be asked, without beginning a new round. */
   void stay() {
-    round.addFirst(last.node);
+    rounds.askNext(last.node);
   }
 
   int attempts() {
-    return attempts;
+    return open.started();
   }
 
-  /**
-   * Starts attempts and handles their answers, until one settles the request. Empty if the time is
-   * over, or if no attempt is left that could succeed.
-   */
+  private Answer answerTo(HttpCall request) {
+    call = request;
+    failures.carryOver();
+    Optional<Answer> settled;
+    try {
+      settled = settle();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      settled = Optional.of(own("interrupted", "interrupted before an answer arrived"));
+    } finally {
+      long now = now();
+      open.abandon(rounds.left(now) <= 0, now);
+    }
+    nodes.areLost = settled.isEmpty() && failures.hasNoNodeAnswered();
+    Answer answer = settled.orElseGet(() -> new Answer.Failed(failures.summary(cluster)));
+    return answer instanceof Answer.Failed failed
+        ? new Answer.Failed(withDoubt(failed.problem()))
+        : answer;
+  }
+
+  /** Starts attempts and handles their answers, until one settles the request or none can. */
   private Optional<Answer> settle() throws InterruptedException {
-    while (true) {
+    Optional<Answer> settled = Optional.empty();
+    while (settled.isEmpty()) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       if (nodes.isClosed()) {
         return Optional.of(own("closed", "the client is closed"));
       }
-      if (searchedRound < rounds
-          && open.isEmpty()
-          && left() > 0
-          && System.nanoTime() - pauseEnd >= 0) {
-        searchedRound = rounds;
-        Optional<RequestProblem> problem = nodes.search.await(deadline);
-        if (problem.isPresent() && !problem.get().isPassing()) {
-          return Optional.of(new Answer.Failed(problem.get()));
+      switch (advance(now())) {
+        case SEARCHING -> settled = search();
+        case DUE -> {
+          tryNextNode();
+          settled = awaitAnswer();
         }
-        problem.ifPresent(late -> problems.putIfAbsent(nodes.all.get(0), late));
-        continue;
-      }
-      if (answered.isEmpty() && (left() <= 0 || !advance() && !isWorthWaiting())) {
-        return Optional.empty();
-      }
-      long pause = pauseEnd - System.nanoTime();
-      Answered next =
-          answered.poll(
-              Math.min(left(), pause > 0 ? Math.min(pause, Node.TICK) : Node.TICK),
-              TimeUnit.NANOSECONDS);
-      if (next != null && open.remove(next.attempt) && settles(next.attempt, next.answer)) {
-        return Optional.of(next.answer);
+        case WAITING -> settled = awaitAnswer();
+        case OVER -> {
+          return Optional.empty();
+        }
       }
     }
+    return settled;
   }
 
-  /** Begins another attempt if one is due. Returns false if no further attempt may begin. */
-  private boolean advance() throws InterruptedException {
-    addNewNodes();
-    // A retry that has waited for a connection must not be sent after the idempotency time.
-    boolean isTooLate = (doubt instanceof InDoubt || open.size() > 1) && !mayRepeat();
-    open.removeIf(each -> (isTooLate || isStuck(each)) && withdraw(each));
-    if (!mayRepeat() || round.isEmpty() && System.nanoTime() - lastRoundAt >= 0) {
-      return false;
+  /** Brings the attempts and the rounds up to date, and returns what is to be done now. */
+  private State advance(long now) {
+    if (searchedRound < rounds.number()
+        && open.isEmpty()
+        && rounds.left(now) > 0
+        && rounds.pause(now) == 0) {
+      return State.SEARCHING;
     }
-    if (!open.isEmpty() && !open.stream().allMatch(this::isStuck)) {
-      return true;
+    if (open.hasAnswer()) {
+      return State.WAITING;
     }
-    if (round.isEmpty()) {
-      beginRound();
+    if (rounds.left(now) <= 0) {
+      return State.OVER;
     }
-    long pause = pauseEnd - System.nanoTime();
-    // Do not retry a write if too little time is left for the answer. If the deadline cut the retry
-    // off, a clear "not done" would become "unknown".
-    if ((rounds > 0 || failureNanos > 0)
-        && !call.isRead()
-        && left() < Math.max(0, pause) + failureNanos + Node.TICK) {
-      return false;
+    rounds.addNewNodes();
+    if (open.hasRetryInDoubt() && !mayRepeat(now)) {
+      // A retry that has waited for a connection must not be sent after the idempotency time.
+      open.withdrawUnsent();
+    } else {
+      open.withdrawStuck(now);
     }
-    Optional<Node> next = pause > 0 ? Optional.empty() : nextNode();
-    if (next.isPresent()) {
-      tryToStart(next.get());
+    if (!mayRepeat(now) || !rounds.hasMore(now)) {
+      return withoutFurtherAttempt(now);
     }
-    return true;
+    if (!open.areAllStuck(now)) {
+      return State.WAITING;
+    }
+    if (rounds.isRoundOver()) {
+      rounds.begin(call.keys(), open.busyNodes(), now);
+    }
+    if (wouldBeCutOff(now)) {
+      return withoutFurtherAttempt(now);
+    }
+    return rounds.pause(now) > 0 ? State.WAITING : State.DUE;
+  }
+
+  private State withoutFurtherAttempt(long now) {
+    return !open.isEmpty() && policy.waitsForLastAttempt(open.newestNanos(now))
+        ? State.WAITING
+        : State.OVER;
   }
 
   /**
-   * The next node of the round that has not asked for a pause; empty if the request must wait.
-   * Waiting for a paused node is better than turning to a suspect one, which may be frozen.
-   *
-   * <p>A request spends at most half of its time on pauses that other requests were asked for.
-   * Otherwise the client's bulk work could keep a lock's renewal from ever being sent.
+   * Whether too little time is left for the answer to the retry of a write. If the deadline cut the
+   * retry off, a clear "not done" would become "unknown".
    */
-  private Optional<Node> nextNode() {
-    boolean canWait = left() > policy.timeout().toNanos() / 2;
-    for (Node node : round) {
-      if (!(canWait && node.isPaused(jitter)) && (node == round.getFirst() || !node.isSuspect())) {
-        return Optional.of(node);
-      }
-    }
-    return Optional.empty();
+  private boolean wouldBeCutOff(long now) {
+    return (rounds.number() > 0 || failures.hasNotDone())
+        && !call.isRead()
+        && rounds.left(now) < rounds.pause(now) + failures.notDoneNanos() + Node.TICK;
   }
 
-  /** An attempt may have found further addresses of its host name. They join the current round. */
-  private void addNewNodes() {
-    List<Node> now = nodes.all;
-    if (now != known) {
-      now.stream()
-          .filter(node -> !known.contains(node) && !round.contains(node))
-          .forEach(round::addLast);
-      known = now;
-    }
+  /** Returns the answer if there is no cluster that the request could go to. */
+  private Optional<Answer> search() throws InterruptedException {
+    searchedRound = rounds.number();
+    Optional<RequestProblem> problem = nodes.search.await(rounds.deadline());
+    problem
+        .filter(RequestProblem::isPassing)
+        .ifPresent(late -> failures.skipped(nodes.all.get(0), late));
+    return problem.filter(each -> !each.isPassing()).map(Answer.Failed::new);
   }
 
-  private void tryToStart(Node node) throws InterruptedException {
+  private void tryNextNode() throws InterruptedException {
+    Optional<Node> next = rounds.next(now());
     boolean needsToken = needsToken();
-    if (needsToken && !nodes.budget.tryTake()) {
+    if (next.isEmpty() || needsToken && !nodes.budget.tryTake()) {
       return;
     }
-    round.remove(node);
-    boolean isFit = isFit(node);
+    rounds.asked(next.get());
+    boolean isFit = isFit(next.get());
     // This is read first, so that mayRepeat notices every move that the attempt would follow.
-    ClusterBinding.Cluster now = nodes.binding.current();
-    if (isFit && mayRepeat() && left() > 0) {
-      cluster = now;
-      start(new Attempt(node, new Exchange(nodes, node, call, cluster), needsToken));
+    ClusterBinding.Cluster current = nodes.binding.current();
+    long now = now();
+    if (isFit && mayRepeat(now) && rounds.left(now) > 0) {
+      cluster = current;
+      open.start(next.get(), call, cluster, needsToken, rounds.deadline());
     } else if (needsToken) {
       nodes.budget.giveBack();
     }
+  }
+
+  /** Waits for a tick at most, and returns an answer if it settles the request. */
+  private Optional<Answer> awaitAnswer() throws InterruptedException {
+    long now = now();
+    long tick = rounds.pause(now) > 0 ? Math.min(rounds.pause(now), Node.TICK) : Node.TICK;
+    return open.awaitAnswer(Math.min(rounds.left(now), tick))
+        .filter(next -> settles(next.attempt(), next.answer()))
+        .map(Answered::answer);
   }
 
   /**
@@ -341,7 +298,7 @@ final class Failover {
    */
   private boolean needsToken() {
     return !open.isEmpty()
-        || failureNanos > 0 && doubt instanceof WriteDoubt.None && !policy.isBulk();
+        || failures.hasNotDone() && failures.doubt() instanceof WriteDoubt.None && !policy.isBulk();
   }
 
   private void creditBudget() {
@@ -352,70 +309,19 @@ final class Failover {
     }
   }
 
-  /** Whether an attempt is open, or has ended with an unknown outcome. */
-  private boolean isInDoubt() {
-    return doubt instanceof InDoubt || !open.isEmpty();
-  }
-
   /**
    * Whether another attempt is safe. The nodes forget an Idempotency-Key also while this machine is
    * suspended ({@code FailoverTest.aWriteIsNotRepeatedWhenTheNodesHaveForgottenIt}). If their
    * idempotency time is not known yet, {@link #isFit} learns it first, and this check runs again.
    */
-  private boolean mayRepeat() {
-    if (!isInDoubt() || call.isRead()) {
-      return true;
-    }
-    WriteDoubt all = open.isEmpty() ? doubt : doubt.whileOpen(open.get(0).startedAt);
-    return all.mayRepeat(
-        call.repeat(),
-        hasLeft(cluster),
-        System.nanoTime() + stopwatch.missed().toNanos(),
-        nodes.idempotencyTime.orElse(RetryPolicy.FOREVER));
-  }
-
-  private boolean hasLeft(ClusterBinding.Cluster earlier) {
-    return earlier.moves() != nodes.binding.current().moves();
-  }
-
-  /**
-   * Whether the request should also go to another node. A single node is not probed, because there
-   * is no other node to turn to. If all nodes are slow, their probes are late too, and a second
-   * attempt would only add load. So an attempt first gets a multiple of the usual latency.
-   */
-  private boolean isStuck(Attempt attempt) {
-    return isOverdue(attempt)
-        || nodes.all.size() > 1
-            && System.nanoTime() - attempt.startedAt > USUAL_LATENCIES * nodes.usualLatency()
-            && attempt.node.isSilent(attempt.startedAt);
-  }
-
-  /**
-   * Whether a healthy node would have answered by now. Probes cannot detect every failure: this one
-   * connection may be broken, or lead through a load balancer to a frozen node. The limit is
-   * multiplied by the number of open attempts, because they may be sharing a slow link.
-   */
-  private boolean isOverdue(Attempt attempt) {
-    Duration usual =
-        nodes.credentials.has(HttpCall.DEADLINE)
-            ? Duration.ofSeconds(HttpCall.MAX_DEADLINE_SECONDS)
-            : call.nodeTime();
-    return attempt.nanosUnderWay() > usual.plusSeconds(1).toNanos() * open.size();
-  }
-
-  /**
-   * Plans the next round and the pause before it. A node with an open attempt is left out, unless
-   * that attempt is overdue.
-   */
-  private void beginRound() {
-    round.addAll(nodes.order(call.keys(), policy.isBulk()));
-    open.stream()
-        .filter(attempt -> !isOverdue(attempt))
-        .forEach(attempt -> round.remove(attempt.node));
-    if (!round.isEmpty()) {
-      pauseEnd = System.nanoTime() + RetryPolicy.pause(rounds++, requestedPause).toNanos();
-      requestedPause = Duration.ZERO;
-    }
+  private boolean mayRepeat(long now) {
+    return call.isRead()
+        || !(open.doubt() instanceof InDoubt doubt)
+        || doubt.mayRepeat(
+            call.repeat(),
+            nodes.binding.hasLeft(cluster),
+            now + stopwatch.missed().toNanos(),
+            nodes.idempotencyTime.orElse(RetryPolicy.FOREVER));
   }
 
   /**
@@ -428,15 +334,17 @@ final class Failover {
     // A write in doubt may be retried only within the nodes' idempotency time, which the client
     // learns from the answer to a probe.
     boolean needsTime =
-        call.repeat() == Repeat.WHILE_KNOWN && isInDoubt() && nodes.idempotencyTime.isEmpty();
+        call.repeat() == Repeat.WHILE_KNOWN
+            && open.doubt() instanceof InDoubt
+            && nodes.idempotencyTime.isEmpty();
     if (!needsTime && !needsSignOfLife(node)) {
       return true;
     }
-    Optional<Node.Sign> sign = node.awaitProbe(deadline);
+    Optional<Node.Sign> sign = node.awaitProbe(rounds.deadline());
     probed.add(node);
     if (sign.isEmpty()) {
-      if (System.nanoTime() - lastRoundAt >= 0) {
-        round.addLast(node);
+      if (rounds.isLastRound(now())) {
+        rounds.askLast(node);
       }
       return false;
     }
@@ -444,7 +352,7 @@ final class Failover {
       return nodes.idempotencyTime.isPresent();
     }
     if (sign.get() == Node.Sign.NONE) {
-      problems.putIfAbsent(node, ProblemReader.late(node.endpoint, HttpCall.get("/")));
+      failures.skipped(node, ProblemReader.late(node.endpoint, HttpCall.get("/")));
       return false;
     }
     // Ask a node even if it is down or not ready. It fails quickly, and its error tells the caller
@@ -472,26 +380,8 @@ final class Failover {
       return false;
     }
     return !open.isEmpty()
-        || failureNanos > 0
-        || call.repeat() == Repeat.NEVER
-            && (!round.isEmpty() || System.nanoTime() - lastRoundAt < 0);
-  }
-
-  /** Whether to keep waiting for the open attempts when no new one may begin. */
-  private boolean isWorthWaiting() {
-    return !open.isEmpty()
-        && policy.waitsForLastAttempt(System.nanoTime() - open.get(open.size() - 1).startedAt);
-  }
-
-  private void start(Attempt attempt) {
-    attempts++;
-    open.add(attempt);
-    nodes.start(
-        attempt,
-        call,
-        deadline,
-        open.size() == 1,
-        answer -> answered.add(new Answered(attempt, answer)));
+        || failures.hasNotDone()
+        || call.repeat() == Repeat.NEVER && rounds.hasMore(now());
   }
 
   /**
@@ -507,9 +397,8 @@ final class Failover {
     }
     RequestProblem problem = failed.problem();
     if (problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
-      // What the address has answered before came from another node.
-      problems.remove(attempt.node);
-      if (hasLeft(attempt.exchange.cluster)) {
+      failures.forget(attempt.node);
+      if (nodes.binding.hasLeft(attempt.exchange.cluster)) {
         stay();
         return false;
       }
@@ -520,33 +409,19 @@ final class Failover {
         : problem.name().equals("not-ready")) {
       attempt.node.suspect();
     }
-    // A connect timeout also occurs when this process was stalled. Nothing was sent, so if this was
-    // the last node of the round, try it once more.
-    if (round.isEmpty() && !hasReconnected && ProblemReader.isConnectTimeout(problem)) {
-      hasReconnected = true;
-      stay();
+    if (ProblemReader.isConnectTimeout(problem)) {
+      rounds.connectTimedOut(attempt.node);
     }
     return !problem.isPassing();
   }
 
-  /**
-   * Records a failed attempt: as doubt if its outcome is unknown, and otherwise for the error
-   * message.
-   */
+  /** Records a failed attempt, and slows down if the cause is overload. */
   private void note(Attempt attempt, RequestProblem problem) {
-    if (problem.retryAfter().compareTo(requestedPause) > 0) {
-      requestedPause = problem.retryAfter();
-    }
+    long now = now();
+    rounds.heed(problem);
+    failures.add(attempt, problem, now);
     if (problem.outcome() == OutcomeKind.UNKNOWN) {
-      doubt = doubt.afterUnknown(attempt.startedAt, problem);
       return;
-    }
-    problems.merge(
-        attempt.node,
-        problem,
-        (earlier, later) -> Problems.weight(earlier) > Problems.weight(later) ? earlier : later);
-    if (problem.status() != 0) {
-      failureNanos = System.nanoTime() - attempt.startedAt;
     }
     // Other problems with a Retry-After, such as a missing quorum, may concern only this key.
     if (problem.status() == 429) {
@@ -554,66 +429,8 @@ final class Failover {
     }
     if (Problems.isOverload(problem) && throttle.isPresent()) {
       throttle.get().refused(attempt.startedAt);
-      restartTimeouts(System.nanoTime() - throttle.get().sinceProgress().toNanos());
+      rounds.restartTimeouts(now - throttle.get().sinceProgress().toNanos());
     }
-  }
-
-  /** Lets the timeouts count from this time, if that gives the request longer. */
-  private void restartTimeouts(long start) {
-    if (policy.deadline(start) - deadline > 0) {
-      deadline = policy.deadline(start);
-      lastRoundAt = policy.lastRoundAt(start, /* areNodesLost= */ false);
-    }
-  }
-
-  /** Gives up an attempt if it still waits for a connection. That leaves no doubt. */
-  private boolean withdraw(Attempt attempt) {
-    if (!attempt.withdraw()) {
-      return false;
-    }
-    if (attempt.hasToken) {
-      nodes.budget.giveBack();
-    }
-    URI endpoint = attempt.node.endpoint;
-    problems.putIfAbsent(
-        attempt.node,
-        nodes.lacksQuorum(call)
-            ? Problems.notDone(
-                "quorum-unavailable", "too few replicas of the key are alive", endpoint)
-            : Problems.notDone(
-                "timeout", "all connections to " + endpoint + " were in use", endpoint));
-    return true;
-  }
-
-  private void abandonOpenAttempts() {
-    open.removeIf(this::withdraw);
-    for (Attempt attempt : open) {
-      attempt.exchange.close();
-      // Suspect the node, so that the next request begins elsewhere even if the timeout is too
-      // short for a probe to fail.
-      if (left() <= 0 || isOverdue(attempt)) {
-        attempt.node.suspect();
-      }
-      note(attempt, ProblemReader.late(attempt.node.endpoint, call));
-    }
-    open.clear();
-  }
-
-  private Answer giveUp() {
-    if (doubt instanceof Unknown unknown && hasLeft(cluster)) {
-      String detail = "it was not repeated, because cluster %s has replaced cluster %s";
-      return new Answer.Failed(
-          Problems.notDone(
-              ClusterBinding.WRONG_CLUSTER,
-              detail.formatted(nodes.binding.id(), cluster.id()),
-              unknown.problem().endpoint()));
-    }
-    if (!problems.isEmpty()) {
-      return new Answer.Failed(nodes.binding.explained(Problems.mostTelling(problems.values())));
-    }
-    return doubt instanceof Unknown unknown
-        ? new Answer.Failed(unknown.problem())
-        : own("timeout", "the time was over before a node could take the request");
   }
 
   /**
@@ -621,7 +438,8 @@ final class Failover {
    * outcome is unknown.
    */
   private Answer own(String name, String detail) {
-    boolean isUnknown = !call.isRead() && (doubt instanceof Unknown || !open.isEmpty());
+    open.withdrawUnsent();
+    boolean isUnknown = !call.isRead() && (failures.doubt() instanceof Unknown || !open.isEmpty());
     return new Answer.Failed(
         Problems.noticed(
             name,
@@ -630,7 +448,7 @@ final class Failover {
             nodes.all.get(0).endpoint));
   }
 
-  private long left() {
-    return deadline - System.nanoTime();
+  private static long now() {
+    return System.nanoTime();
   }
 }

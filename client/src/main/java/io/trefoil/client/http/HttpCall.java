@@ -1,12 +1,14 @@
 package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
@@ -24,6 +26,11 @@ public final class HttpCall {
 
   /** The header that makes the repetitions of a write one operation. */
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
+  /** The fields of an operation that stand for these headers, and may be spelled differently. */
+  private static final Map<String, String> FIELDS =
+      Map.of(
+          IDEMPOTENCY_KEY, "idempotencyKey", "If-Match", "ifMatch", "Content-Type", "contentType");
 
   /** Asks a node whether it is ready, and in which cluster it is. */
   public static final HttpCall PROBE = of("OPTIONS", "/", new byte[0]).repeated(Repeat.READ);
@@ -51,6 +58,7 @@ public final class HttpCall {
   private List<String> keys = List.of();
   private Duration nodeTime = Duration.ofSeconds(2);
   private Optional<List<String>> fields = Optional.empty();
+  private Optional<Supplier<ObjectNode>> operation = Optional.empty();
 
   private HttpCall(String method, String path, byte[] body) {
     this.method = method;
@@ -165,6 +173,37 @@ public final class HttpCall {
     return call;
   }
 
+  /**
+   * Returns a copy that may share an HTTP request with other calls, if its value is small.
+   *
+   * @param same gives the same request as an operation of a batch
+   */
+  public HttpCall shareableAs(Supplier<ObjectNode> same) {
+    HttpCall call = repeated(repeat);
+    call.operation = Optional.of(same);
+    return call;
+  }
+
+  boolean isShareable() {
+    return operation.isPresent() && body.length <= SharedRequest.MAX_VALUE_BYTES;
+  }
+
+  /**
+   * A shareable call as an operation of a batch. The fields that stand for headers are taken from
+   * those, as a node would read them. If the two forms differed at all, a node would not recognize
+   * one as the retry of the other.
+   */
+  ObjectNode asOperation() {
+    ObjectNode json = operation.orElseThrow().get();
+    headers.forEach(
+        (name, value) -> {
+          if (FIELDS.containsKey(name)) {
+            json.put(FIELDS.get(name), value.strip());
+          }
+        });
+    return json;
+  }
+
   List<String> keys() {
     return keys;
   }
@@ -176,6 +215,7 @@ public final class HttpCall {
     call.nodeTime = nodeTime;
     call.fields = fields;
     call.keys = keys;
+    call.operation = operation;
     call.repeat = rule;
     return call;
   }

@@ -4,13 +4,14 @@ import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 
 /** An HTTP response with any status, from a node or from any other server. */
-record HttpReply(ClassicHttpResponse head, byte[] body) {
-  int status() {
+record HttpReply(ClassicHttpResponse head, byte[] body) implements CallReply {
+  @Override
+  public int status() {
     return head.getCode();
   }
 
-  /** A header's value; empty text if there is none. */
-  String header(String name) {
+  @Override
+  public String header(String name) {
     Header found = head.getFirstHeader(name);
     return found == null ? "" : found.getValue();
   }

@@ -2,14 +2,18 @@ package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SequenceWriter;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 
 /**
  * Reads and writes the JSON of the HTTP API. The mapper lives in this class so that it is created
@@ -17,6 +21,7 @@ import java.util.Base64;
  */
 public final class Json {
   private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectWriter LINES = MAPPER.writer().withRootValueSeparator("\n");
 
   private Json() {}
 
@@ -35,6 +40,17 @@ public final class Json {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** One document on each line. */
+  static byte[] lines(List<? extends JsonNode> documents) {
+    var lines = new ByteArrayOutputStream(256 * documents.size());
+    try (SequenceWriter writer = LINES.writeValues(lines)) {
+      writer.writeAll(documents);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return lines.toByteArray();
   }
 
   /** Whether a document has the field {@code value} or {@code base64}. */

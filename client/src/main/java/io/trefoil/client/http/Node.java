@@ -67,6 +67,12 @@ final class Node {
   /** Limits the requests that are open at this node, each of which needs a connection. */
   final BoundedExecutor requests;
 
+  /**
+   * Present if the client reaches this node directly. A proxy might hold back a response until its
+   * last outcome, and its rules and its log would see no keys.
+   */
+  volatile Optional<Sharing> sharing = Optional.empty();
+
   /** The name of the member that answered the last probe; empty text before the first answer. */
   volatile String name = "";
 
@@ -127,6 +133,11 @@ final class Node {
   /** Whether this is a further address of the host name of a configured endpoint. */
   boolean isAlternate() {
     return !endpoint.equals(configured);
+  }
+
+  /** Lets the calls to this node share requests, unless they do already. */
+  synchronized void share(Nodes nodes, Sharing.Rules rules) {
+    sharing = sharing.or(() -> Optional.of(new Sharing(nodes, this, rules)));
   }
 
   /** Whether routed requests come here only if all other nodes fail them. */

@@ -72,7 +72,10 @@ final class Nodes {
   /** How long the nodes know an Idempotency-Key; empty until a probe was answered. */
   volatile Optional<Duration> idempotencyTime = Optional.empty();
 
-  private final Threads threads = new Threads();
+  /** How many requests of the application have not ended. */
+  final AtomicInteger openCalls = new AtomicInteger();
+
+  final Threads threads = new Threads();
   private final Discovery discovery = new Discovery(this, threads);
 
   /**
@@ -113,8 +116,13 @@ final class Nodes {
         endpoint,
         configured,
         cluster,
-        new BoundedExecutor(() -> 1 + CONNECTIONS / all.size(), threads),
+        new BoundedExecutor(this::connectionsOfEach, threads),
         this::probe);
+  }
+
+  /** How many requests may be open at one node. */
+  int connectionsOfEach() {
+    return 1 + CONNECTIONS / all.size();
   }
 
   synchronized void add(Node node) {
@@ -222,40 +230,31 @@ final class Nodes {
   /**
    * Sends a request once, as soon as a connection is free.
    *
-   * @param deadline a {@link System#nanoTime}
    * @param mayWait whether the calling thread may wait briefly for the answer itself. Passing a
    *     request to another thread and back costs as much as all the rest of it
    */
-  void start(
-      Attempt attempt, HttpCall call, long deadline, boolean mayWait, Consumer<Answer> then) {
+  void start(Attempt attempt, boolean mayWait) {
     Node node = attempt.node;
-    Runnable finish = () -> then.accept(ask(node, call, attempt.exchange, null));
-    long nanos = deadline - attempt.startedAt;
+    HttpCall call = attempt.call;
+    long nanos = attempt.deadline - attempt.startedAt;
     int millis = (int) TimeUnit.NANOSECONDS.toMillis(Math.min(nanos, Node.TICK));
     if (mayWait
         && millis > 0
         && call.body().length <= SMALL_BODY_BYTES
         && !lacksQuorum(call)
         && node.requests.tryEnter()) {
-      if (attempt.begin() && attempt.exchange.tryQuickly(millis)) {
+      if (attempt.begin(attempt.exchange::close) && attempt.exchange.tryQuickly(millis)) {
         node.requests.leave();
-        finish.run();
+        finish(attempt);
       } else {
         node.requests.continueWith(
             () -> {
               lookUpIfDue(node);
-              finish.run();
+              finish(attempt);
             });
       }
       return;
     }
-    Runnable send =
-        () -> {
-          lookUpIfDue(node);
-          if (attempt.begin()) {
-            finish.run();
-          }
-        };
     node.requests.execute(
         () -> {
           if (lacksQuorum(call)) {
@@ -263,14 +262,25 @@ final class Nodes {
             long needed = Math.min(2 * call.nodeTime().toNanos(), nanos / 2);
             withoutQuorum.execute(
                 () -> {
-                  if (deadline - System.nanoTime() > needed) {
-                    send.run();
+                  if (attempt.deadline - System.nanoTime() > needed) {
+                    send(attempt);
                   }
                 });
           } else {
-            send.run();
+            send(attempt);
           }
         });
+  }
+
+  private void send(Attempt attempt) {
+    lookUpIfDue(attempt.node);
+    if (attempt.begin(attempt.exchange::close)) {
+      finish(attempt);
+    }
+  }
+
+  private void finish(Attempt attempt) {
+    attempt.end(ask(attempt.node, attempt.call, attempt.exchange, null));
   }
 
   /** Opens a stream, which does not count against the limit on connections. */
@@ -291,7 +301,8 @@ final class Nodes {
     return noted(node, reply);
   }
 
-  private Answer ask(Node node, HttpCall call, Exchange exchange, Exchange.@Nullable Lines lines) {
+  /** Sends a request on this thread, or does what is left of that. */
+  Answer ask(Node node, HttpCall call, Exchange exchange, Exchange.@Nullable Lines lines) {
     try {
       HttpReply reply = noted(node, exchange.finish(0, lines));
       if (reply.status() == 421 && !exchange.cluster.id().isEmpty()) {

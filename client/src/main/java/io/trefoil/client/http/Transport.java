@@ -32,7 +32,7 @@ public final class Transport implements AutoCloseable {
    */
   public static final int MAX_BYTES = 1 << 19;
 
-  private final Nodes nodes;
+  final Nodes nodes;
   private final RetryPolicy policy;
 
   /**
@@ -128,9 +128,14 @@ public final class Transport implements AutoCloseable {
    */
   public Answer send(HttpCall call) {
     Failover failover = failover(call.keys(), Optional.empty());
-    return call.repeat() == HttpCall.Repeat.NEVER && !call.keys().isEmpty()
-        ? inSession(call.keys(), name -> failover.send(call.with(HttpCall.IDEMPOTENCY_KEY, name)))
-        : failover.send(call);
+    nodes.openCalls.incrementAndGet();
+    try {
+      return call.repeat() == HttpCall.Repeat.NEVER && !call.keys().isEmpty()
+          ? inSession(call.keys(), name -> failover.send(call.with(HttpCall.IDEMPOTENCY_KEY, name)))
+          : failover.send(call);
+    } finally {
+      nodes.openCalls.decrementAndGet();
+    }
   }
 
   /**
