@@ -5,14 +5,12 @@ import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.console.OneLine;
 import io.trefoil.cli.console.ResultCommand;
+import io.trefoil.client.http.Json;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.runtime.disk.SetAsideValues;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -64,11 +62,6 @@ public final class RecoveryDumpCommand extends ResultCommand {
     if (record.expiresAtMillis() != 0) {
       json.put("expires", Instant.ofEpochMilli(record.expiresAtMillis()).toString());
     }
-    try {
-      ByteBuffer bytes = ByteBuffer.wrap(value.bytes());
-      return json.put("value", StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
-    } catch (CharacterCodingException _) {
-      return json.put("base64", value.bytes());
-    }
+    return Json.putValue(json, value.bytes());
   }
 }
