@@ -1,14 +1,17 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.cli.local.NodeCommandLine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /// The command line of a restore, which can be written again for one backup. It keeps the user's
 /// options, because without them a pasted command would go to another cluster, or write other keys.
 record RestoreLine(ParseResult given) {
+
+  /// The backup's address replaces the id, and the user has not confirmed this backup yet.
+  private static final List<String> LEFT_OUT = List.of("--cluster-id", "--yes");
 
   /// The line for a shell.
   ///
@@ -17,19 +20,18 @@ record RestoreLine(ParseResult given) {
     List<String> words = new ArrayList<>(List.of("trefoil", "restore", address));
     for (OptionSpec option : given.matchedOptionsSet()) {
       String name = option.longestName();
+      if (LEFT_OUT.contains(name)) {
+        continue;
+      }
       if (option.typeInfo().isBoolean()) {
         words.add(option.<Boolean>getValue() ? name : name + "=false");
-      } else if (!name.equals("--cluster-id")) {
+      } else {
         option.originalStringValues().forEach(value -> words.add(name + "=" + value));
       }
     }
     if (isOfOtherCluster) {
       words.add("--other-cluster");
     }
-    return words.stream().map(RestoreLine::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w/.,:=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return NodeCommandLine.shellText(words);
   }
 }

@@ -175,6 +175,19 @@ class CopyCommandsTest {
   }
 
   /// Backs up `k=real`, and then `k=test` from a cluster that was restored from that backup.
+  @Test
+  void aListedCommandMustBeConfirmedAgain() {
+    String saved = backUpWithRehearsal().toString();
+
+    assertEquals(
+        1,
+        captured.run(
+            "restore", saved, "--other-cluster", "--exact", "--yes", "-e", store.endpoint()));
+
+    assertTrue(captured.err().contains("--exact"), captured.err());
+    assertFalse(captured.err().contains("--yes"), captured.err());
+  }
+
   private Path backUpWithRehearsal() {
     Path saved = folder.resolve("it's $saved");
     String page =
