@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// With packaged processes: so many threads add to counters that their calls share requests, while
 /// nodes are killed and frozen. No call may fail, and each addition must count once.
 class SharedCallsIT {
-  private static final int THREADS = 256;
+  private static final int THREADS = 64;
   private static final int COUNTERS = 50;
 
   @TempDir private Path folder;

@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The spans that a packaged node sends to an OpenTelemetry collector.
 @Timeout(900)
@@ -42,8 +42,9 @@ class TracingIT {
   private final Queue<Span> spans = new ConcurrentLinkedQueue<>();
 
   @ParameterizedTest
-  @ValueSource(strings = {"grpc", "http/protobuf"})
-  void aRequestIsOneTraceFromItsCallerToTheProposer(String protocol) throws Exception {
+  @CsvSource({"grpc, false", "http/protobuf, false", "grpc, true"})
+  void aRequestIsOneTraceFromItsCallerToTheProposer(String protocol, boolean isBatch)
+      throws Exception {
     Vertx vertx = Vertx.vertx();
     try (SingleNode node =
         new SingleNode(
@@ -53,7 +54,7 @@ class TracingIT {
             "-Dquarkus.otel.exporter.otlp.protocol=" + protocol,
             "-Dquarkus.otel.bsp.schedule.delay=100ms")) {
       node.awaitReady();
-      put("http://" + node.endpoint());
+      put("http://" + node.endpoint(), isBatch);
       Awaitility.await().atMost(WaitLimit.MAX_WAIT).until(() -> ofCaller().size() == 3);
     } finally {
       vertx.close();
@@ -68,17 +69,21 @@ class TracingIT {
     assertTrue(spans.stream().noneMatch(span -> span.getName().contains("/q/")), spans::toString);
   }
 
-  private static void put(String base) throws IOException, InterruptedException {
+  private static void put(String base, boolean isBatch) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       var health = HttpRequest.newBuilder(URI.create(base + "/q/health/ready")).build();
       assertEquals(200, client.send(health, BodyHandlers.discarding()).statusCode());
+      String batch =
+          "{\"operations\": [{\"method\": \"PUT\", \"key\": \"apple\", \"value\": \"red\"}]}";
       var put =
-          HttpRequest.newBuilder(URI.create(base + "/v1/kv/apple"))
-              .PUT(HttpRequest.BodyPublishers.ofString("red"))
+          HttpRequest.newBuilder(URI.create(base + (isBatch ? "/v1/kv:unordered" : "/v1/kv/apple")))
+              .method(
+                  isBatch ? "POST" : "PUT",
+                  HttpRequest.BodyPublishers.ofString(isBatch ? batch : "red"))
               .header(WaitLimit.HEADER, WaitLimit.DEADLINE)
               .header("traceparent", "00-" + TRACE + "-" + CALLER + "-01")
               .build();
-      assertEquals(204, client.send(put, BodyHandlers.discarding()).statusCode());
+      assertEquals(isBatch ? 200 : 204, client.send(put, BodyHandlers.discarding()).statusCode());
     }
   }
 

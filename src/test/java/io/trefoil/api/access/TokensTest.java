@@ -64,6 +64,7 @@ class TokensTest extends ApiTest {
           + line("writer", "writer")
           + line("greedy", "reader")
           + line("lister", "reader")
+          + line("sharer", "reader")
           + line("operator", "operator")
           + line("shop", "writer:orders/,reader:products/");
 
@@ -379,16 +380,17 @@ class TokensTest extends ApiTest {
     }
   }
 
-  @Test
-  void refusalsAreLoggedAlsoThoseInABatch() {
+  @ParameterizedTest
+  @CsvSource({"/v1/kv:batch, POST /v1/kv:batch", "/v1/kv:unordered, PUT /v1/kv/k"})
+  void refusalsAreLoggedAlsoThoseInABatch(String path, String logged) {
     String batch = "{\"operations\": [{\"method\": \"PUT\", \"key\": \"k\", \"value\": \"x\"}]}";
     try (var log = new LoggedAccess()) {
       Awaitility.await()
           .atMost(WaitLimit.MAX_WAIT)
           .until(
               () -> {
-                as("shop").body(batch).post("/v1/kv:batch").then().statusCode(200);
-                return log.has("Refused: POST /v1/kv:batch by .*: The token 'shop' .* of 'k'.*");
+                as("shop").body(batch).post(path).then().statusCode(200);
+                return log.has("Refused: " + logged + " by .*: The token 'shop' .* of 'k'.*");
               });
       as("operator").post("/v1/cluster/members/node-b:prepare-stop");
       assertTrue(log.has("token 'operator' at .* asks: prepare a stop of node-b"));
@@ -519,6 +521,21 @@ class TokensTest extends ApiTest {
 
     assertEquals(221, lines.lines().count());
     assertTrue(System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(1_900));
+  }
+
+  /// At 100 a second, less a burst of ten. A busy machine only makes it take longer.
+  @Test
+  void eachOperationOfAnUnorderedBatchCountsAgainstTheRate() {
+    String read = "{\"method\": \"GET\", \"key\": \"k\"}";
+    long begun = System.nanoTime();
+
+    as("sharer")
+        .body("{\"operations\": " + Collections.nCopies(70, read) + "}")
+        .post("/v1/kv:unordered")
+        .then()
+        .body("outcomes.count { it.status == 404 }", equalTo(70));
+
+    assertTrue(System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(550));
   }
 
   /// A fake node with the setting.

@@ -10,7 +10,7 @@ public final class SharedCalls {
   public static Trefoil always(TrefoilBuilder builder) {
     Trefoil store = builder.routing(false).build();
     Nodes nodes = store.unwrap(Transport.class).nodes;
-    var rules = new Sharing.Rules(0, 0, 0, 1_000_000, 100);
+    var rules = new Sharing.Rules(0, 0, 1_000_000, 1_000_000, 100);
     nodes.all.forEach(node -> node.share(nodes, rules));
     return store;
   }

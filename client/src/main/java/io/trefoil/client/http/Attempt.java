@@ -81,7 +81,7 @@ final class Attempt {
 
   void end(Answer answer) {
     if (call.isShareable() && answer instanceof Answer.Done) {
-      node.sharing.ifPresent(sharing -> sharing.served(call, nanosUnderWay()));
+      node.sharing.ifPresent(sharing -> sharing.served(this));
     }
     then.accept(this, answer);
     onEnd.run();

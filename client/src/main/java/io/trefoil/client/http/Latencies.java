@@ -10,8 +10,14 @@ import java.time.Duration;
  */
 final class Latencies {
 
-  /** After this time the shortest latency is replaced, because the path may have become longer. */
-  private static final long LIFETIME = Duration.ofSeconds(10).toNanos();
+  /** After such a pause, nothing is known any more. */
+  private static final long LIFETIME = Duration.ofSeconds(20).toNanos();
+
+  /**
+   * The path may become longer. So the shortest latency gives way to one that is up to twice as
+   * long after this time, to one that is four times as long after twice this time, and so on.
+   */
+  private static final long DOUBLING = Duration.ofSeconds(1).toNanos();
 
   /** Each sample moves the median by this part of it. */
   private static final int STEPS = 32;
@@ -19,34 +25,51 @@ final class Latencies {
   private record Sample(long nanos, long at) {}
 
   /** Stands for a call that has waited for no other one. */
-  private volatile Sample shortest = new Sample(0, System.nanoTime() - 2 * LIFETIME);
+  private volatile Sample shortest = new Sample(0, 0);
 
-  /** Unlike a mean, it is not moved by a few slow keys. */
-  private volatile long median;
+  // Unlike means, medians are not moved by a few slow keys.
+  private volatile long medianUnderWay;
+  private volatile long medianWithQueue;
 
-  void add(long nanos, long now) {
-    long before = isKnown(now) ? median : nanos;
-    median = before + Long.signum(nanos - before) * (before / STEPS);
+  private volatile long lastAt = System.nanoTime() - LIFETIME;
+
+  /** Records a call that was under way for so long, after it had queued in the client. */
+  void add(long queued, long nanos, long now) {
+    boolean isKnown = isKnown(now);
+    medianUnderWay = isKnown ? towards(nanos, medianUnderWay) : nanos;
+    medianWithQueue = isKnown ? towards(queued + nanos, medianWithQueue) : nanos;
     Sample known = shortest;
-    if (nanos < known.nanos || now - known.at >= LIFETIME) {
+    if (!isKnown || nanos < known.nanos * Math.pow(2, (double) (now - known.at) / DOUBLING)) {
       shortest = new Sample(nanos, now);
     }
+    lastAt = now;
   }
 
-  /** The median; 0 if there have been no calls lately. */
+  private static long towards(long sample, long median) {
+    return median + Long.signum(sample - median) * (median / STEPS);
+  }
+
+  /** The median time under way; 0 if there have been no calls lately. */
   long usual(long now) {
-    return isKnown(now) ? median : 0;
+    return isKnown(now) ? medianUnderWay : 0;
   }
 
   /**
-   * The part of the usual latency that is spent waiting, from 0 to 1. The rest is due to distances
-   * and disks. It is 1 if there have been no calls lately.
+   * The part of the usual latency that is spent waiting, in the client or at the node, from 0 to 1.
+   * The rest is due to distances and disks. It is 1 if there have been no calls lately.
    */
   double waitingShare(long now) {
-    return isKnown(now) ? Math.max(0, 1 - (double) shortest.nanos / Math.max(1, median)) : 1;
+    return isKnown(now)
+        ? Math.max(0, 1 - (double) shortest.nanos / Math.max(1, medianWithQueue))
+        : 1;
+  }
+
+  /** Whether other calls have gone on for a while after the last of these. */
+  boolean haveEndedBefore(Latencies others) {
+    return others.lastAt - lastAt > DOUBLING;
   }
 
   private boolean isKnown(long now) {
-    return now - shortest.at < 2 * LIFETIME;
+    return now - lastAt < LIFETIME;
   }
 }

@@ -30,13 +30,14 @@ final class Sharing {
    *
    * @param fewCalls with no more open calls than this for each node, all go alone. Too few would
    *     queue to pay for the second thread that a shared request needs
-   * @param fewRequests how many requests may be under way at a node where calls only wait
-   * @param maxRequests how many may be under way where they do not wait at all
-   * @param patience the longest time for which a call queues
+   * @param maxRequests how many requests may be under way at a node where calls do not wait at all
+   * @param minPatience a call queues for twice the usual latency at most, but may do so for this
+   *     long
+   * @param maxPatience no call queues for longer
    * @param maxCalls how many calls fit into a request
    */
-  record Rules(int fewCalls, int fewRequests, int maxRequests, long patience, int maxCalls) {
-    static final Rules DEFAULT = new Rules(64, 2, 64, 20_000_000, 100);
+  record Rules(int fewCalls, int maxRequests, long minPatience, long maxPatience, int maxCalls) {
+    static final Rules DEFAULT = new Rules(4, 64, 2_000_000, 50_000_000, 100);
   }
 
   /** For how long calls go alone after sharing has failed. */
@@ -97,8 +98,10 @@ final class Sharing {
   }
 
   /** Records how long a successful call has taken, shared or not. */
-  void served(HttpCall call, long nanos) {
-    (call.isRead() ? ofReads : ofWrites).add(nanos, System.nanoTime());
+  void served(Attempt attempt) {
+    long nanos = attempt.nanosUnderWay();
+    long now = System.nanoTime();
+    (attempt.call.isRead() ? ofReads : ofWrites).add(now - attempt.startedAt - nanos, nanos, now);
   }
 
   /** Lets calls go alone for a while, because a shared request has failed as a whole. */
@@ -133,8 +136,7 @@ final class Sharing {
 
   private synchronized Optional<Departure> departIfDue(long now) {
     boolean isFull = queue.size() >= rules.maxCalls || !SharedRequest.hasRoom(queuedBytes);
-    if (queue.isEmpty()
-        || !isFull && now - queue.get(0).startedAt < rules.patience && !hasPlace(now)) {
+    if (queue.isEmpty() || !isFull && patienceLeft(now) > 0 && !hasPlace(now)) {
       return Optional.empty();
     }
     List<Attempt> calls = queue;
@@ -150,20 +152,37 @@ final class Sharing {
   }
 
   /**
-   * Whether another request may be under way. With n requests, a call queues for about an n-th of
-   * the latency. That must be small beside the time that it waits anyway, so n rises steeply where
-   * the latency is due to a distance or a disk.
+   * Whether another request may be under way. One is enough where calls spend half of their time
+   * waiting for each other, because fewer requests then shorten that wait. With n requests, a call
+   * queues for about an n-th of the latency. So n rises steeply where the latency is due to a
+   * distance or a disk: to 32 if a quarter of it is waiting.
    */
   @GuardedBy("this")
   private boolean hasPlace(long now) {
-    long counted = Math.max(rules.patience, 2 * Math.max(ofReads.usual(now), ofWrites.usual(now)));
-    while (!underWay.isEmpty() && now - underWay.getFirst().at > counted) {
+    while (!underWay.isEmpty() && now - underWay.getFirst().at > longLatency(now)) {
       underWay.removeFirst();
     }
-    double waiting = Math.min(ofReads.waitingShare(now), ofWrites.waitingShare(now));
+    double waiting =
+        Math.min(waitingShare(ofReads, ofWrites, now), waitingShare(ofWrites, ofReads, now));
     // Some connections are left for the calls that go alone, such as the renewals of locks.
     int most = Math.min(rules.maxRequests, 1 + nodes.connectionsOfEach() * 3 / 4);
-    return underWay.size() < most && (underWay.size() + 1) * waiting * waiting <= rules.fewRequests;
+    return underWay.size() < most && underWay.size() * Math.pow(2 * waiting, 5) < 1;
+  }
+
+  /** A kind of call that the application has stopped making has no say. */
+  private static double waitingShare(Latencies kind, Latencies other, long now) {
+    return kind.haveEndedBefore(other) ? 1 : kind.waitingShare(now);
+  }
+
+  /** A request that has taken longer probably waits for a slow key or a frozen node. */
+  private long longLatency(long now) {
+    return Math.max(rules.minPatience, 2 * Math.max(ofReads.usual(now), ofWrites.usual(now)));
+  }
+
+  /** The time until the queue must leave. It must not be empty. */
+  @GuardedBy("this")
+  private long patienceLeft(long now) {
+    return Math.min(longLatency(now), rules.maxPatience) - (now - queue.get(0).startedAt);
   }
 
   /** Sends calls on another thread, which then goes on with those that have queued meanwhile. */
@@ -191,6 +210,6 @@ final class Sharing {
   /** The nanoseconds until the queue must leave; 0 if it is empty, and no longer watched. */
   private synchronized long nextCheck() {
     isWatched = !queue.isEmpty();
-    return isWatched ? Math.max(1, queue.get(0).startedAt + rules.patience - System.nanoTime()) : 0;
+    return isWatched ? Math.max(1, patienceLeft(System.nanoTime())) : 0;
   }
 }

@@ -67,7 +67,7 @@ class SharingTest extends StandIns {
   @Test
   void requestsThatTakeLongHoldUpNoLaterCall() {
     ofOthers = Reply.NEVER;
-    Trefoil store = sharing(new Sharing.Rules(4, 2, 2, 20_000_000, 100), builder(node));
+    Trefoil store = sharing(new Sharing.Rules(4, 2, 2_000_000, 20_000_000, 100), builder(node));
     var _ = IntStream.range(0, 50).mapToObj(i -> store.async().get("slow" + i)).toList();
     StandIn.await(() -> operationsSeen() == 50);
     ofOthers = Reply.done("1");
@@ -79,7 +79,7 @@ class SharingTest extends StandIns {
   @Test
   void aBusyClientSharesAndAnIdleOneDoesNot() {
     ofBatch = this::answerAll;
-    Trefoil store = sharing(new Sharing.Rules(4, 1, 1, NEVER, 10), builder(node));
+    Trefoil store = sharing(new Sharing.Rules(4, 1, NEVER, NEVER, 10), builder(node));
     IntStream.range(0, 10).forEach(i -> store.get("k" + i));
     assertFalse(targets().contains(BATCH));
 
@@ -270,19 +270,23 @@ class SharingTest extends StandIns {
   void aDistanceIsToldFromWaitingDespiteSlowKeys() {
     var latencies = new Latencies();
     long now = System.nanoTime();
-    long later = now + Duration.ofSeconds(11).toNanos();
+    long later = now + Duration.ofSeconds(6).toNanos();
 
-    latencies.add(1_000, now);
-    IntStream.range(0, 500).forEach(_ -> latencies.add(10_000, now));
+    latencies.add(0, 1_000, now);
+    IntStream.range(0, 500).forEach(_ -> latencies.add(6_000, 4_000, now));
     assertEquals(0.9, latencies.waitingShare(now), 0.01);
+    assertEquals(4_000, latencies.usual(now), 200);
 
-    IntStream.range(0, 500).forEach(i -> latencies.add(i % 10 == 5 ? 9_000_000 : 30_000, later));
+    latencies.add(0, 10_000, now + Duration.ofSeconds(2).toNanos());
+    assertEquals(0.9, latencies.waitingShare(now), 0.01, "one late call is no longer path");
+
+    IntStream.range(0, 500).forEach(i -> latencies.add(0, i % 10 == 5 ? 9_000_000 : 30_000, later));
     assertEquals(0, latencies.waitingShare(later), 0.1);
   }
 
   /** A client whose calls queue until there are so many. */
   private Trefoil inGroupsOf(int calls, TrefoilBuilder builder) {
-    return sharing(new Sharing.Rules(0, 0, 0, NEVER, calls), builder);
+    return sharing(new Sharing.Rules(0, 0, NEVER, NEVER, calls), builder);
   }
 
   private Trefoil sharing(Sharing.Rules rules, TrefoilBuilder builder) {
