@@ -42,7 +42,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: "25"}
       # From the last release to this commit, node by node, under load.
-      - run: bench/roll.py 1853976c
+      - run: bench/roll.py 3b47d119
 
   native:
     runs-on: ubuntu-24.04

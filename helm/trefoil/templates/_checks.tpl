@@ -192,9 +192,6 @@ dict "root" $ "existing" STATEFULSET. */}}
 {{- if and (hasPrefix "/" $from) (not $backup.existingClaim) -}}
 {{- fail "restore.from is a path, but backup.existingClaim is empty: name the claim that has the backups." -}}
 {{- end -}}
-{{- if lt (int (.Values.cluster.maxVersion | default 13)) 13 -}}
-{{- fail "restore.from needs cluster version 13, because an earlier cluster cannot stay closed until it is restored: remove cluster.maxVersion." -}}
-{{- end -}}
 {{- if .Values.cluster.externalSeeds -}}
 {{- fail "restore.from founds a new cluster, but cluster.externalSeeds joins an existing one: set only one of them." -}}
 {{- end -}}

@@ -33,8 +33,7 @@ import org.jboss.logging.Logger;
 /// A folder of a version that this build does not support is refused.
 public final class DataDirectory implements AutoCloseable {
 
-  /// The format of a new folder. It is that of cluster version 12, and the only one that release
-  /// 84df5d27 opens. Later formats have the number of their cluster version.
+  /// The format of cluster version 12. Later formats have the number of their cluster version.
   private static final int FIRST_FORMAT = 9;
 
   private static final Logger LOG = Logger.getLogger(DataDirectory.class);
@@ -55,12 +54,19 @@ public final class DataDirectory implements AutoCloseable {
     this.channel = channel;
   }
 
-  /// Opens a folder and locks it; creates it if it is missing.
+  /// Opens a folder and locks it; creates it if it is missing. Releases that are too old for what
+  /// this one may write refuse the folder from now on.
   ///
   /// @throws UnusableDirectoryException if the folder cannot be written, is in use, holds other
   ///   files or has another format
   public static DataDirectory open(Path path) throws UnusableDirectoryException {
     DataDirectory directory = checked(new DataDirectory(path, lock(path)));
+    try {
+      directory.raiseVersion(ClusterVersion.OLDEST);
+    } catch (IOException failure) {
+      directory.close();
+      throw new UnusableDirectoryException(path, "cannot be used: " + FileErrors.reason(failure));
+    }
     directory.shutOthersOut();
     return directory;
   }
@@ -207,7 +213,7 @@ public final class DataDirectory implements AutoCloseable {
       if (Files.exists(file)) {
         checkVersion(Files.readString(file).strip());
       } else if (isEmpty()) {
-        writeFormat(FIRST_FORMAT);
+        writeFormat(version);
       } else {
         throw new UnusableDirectoryException(
             path, "holds files that do not belong to a node: choose an empty one");
@@ -225,14 +231,14 @@ public final class DataDirectory implements AutoCloseable {
           path, "has a damaged format file, which reads '" + line + "'");
     }
     int format = Integer.parseInt(line.substring(PREFIX.length()));
-    version = format == FIRST_FORMAT ? ClusterVersion.OLDEST : format;
-    if (!ClusterVersion.isSupported(version)) {
+    version = format == FIRST_FORMAT ? ClusterVersion.OLDEST_STORED : format;
+    if (!ClusterVersion.isReadable(version)) {
       throw new UnusableDirectoryException(
           path,
           ("has format %d, which this release cannot read: it is for clusters of versions %d to %d."
                   + " Start the node with the release that used the folder last. To change the release, run"
                   + " 'trefoil backup' with that one, and 'trefoil restore' into a new cluster")
-              .formatted(format, ClusterVersion.OLDEST, ClusterVersion.NEWEST));
+              .formatted(format, ClusterVersion.OLDEST_STORED, ClusterVersion.NEWEST));
     }
   }
 

@@ -317,7 +317,9 @@ public final class FakeStore implements AutoCloseable {
     if (value == null) {
       missing(exchange);
     } else {
-      exchange.getResponseHeaders().set("Content-Type", "text/plain");
+      String binary = "application/x-protobuf";
+      boolean isBinary = binary.equals(exchange.getRequestHeaders().getFirst("Accept"));
+      exchange.getResponseHeaders().set("Content-Type", isBinary ? binary : "text/plain");
       answer(exchange, 200, value);
     }
   }

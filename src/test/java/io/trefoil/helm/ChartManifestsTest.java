@@ -100,7 +100,7 @@ class ChartManifestsTest {
   @Test
   void aValueHoldsTheClustersVersion() {
     assertEquals(
-        "12", environment(set("cluster: {maxVersion: 12}")).get("TREFOIL_CLUSTER_MAX_VERSION"));
+        "14", environment(set("cluster: {maxVersion: 14}")).get("TREFOIL_CLUSTER_MAX_VERSION"));
   }
 
   @Test

@@ -133,7 +133,6 @@ class ChartValuesTest {
         "backup: {keepDays: -1}                         | /backup/keepDays",
         "restore: {from: monday}                        | or /backups or /backups/FOLDER",
         "restore: {from: /backups}                      | but backup.existingClaim is empty",
-        "`restore: {from: 's3://a'}\ncluster: {maxVersion: 12}` | remove cluster.maxVersion",
         "antiAffinity: perhaps                          | /antiAffinity",
         "maxPodsPerMachine: -1                          | /maxPodsPerMachine",
         "maxPodsPerMachine: 2                           | set replicas to at least 5",

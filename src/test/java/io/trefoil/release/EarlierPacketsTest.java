@@ -77,22 +77,22 @@ class EarlierPacketsTest {
     Files.writeString(file.get().resolveSibling("schema.txt"), schema());
   }
 
+  /// The releases whose nodes may run beside those of this build.
+  static List<Path> peers() throws IOException {
+    return Fixtures.all().stream().filter(each -> Files.exists(each.resolve("packets.txt"))).toList();
+  }
+
   /// Each line has a packet, and the same encrypted.
   @ParameterizedTest
-  @MethodSource("io.trefoil.release.Fixtures#all")
-  void everyPacketIsReadWithoutLossOrRefusedForItsVersion(Path release) throws IOException {
+  @MethodSource("peers")
+  void everyPacketIsReadWithoutLoss(Path release) throws IOException {
     for (String line : Files.readAllLines(release.resolve("packets.txt"))) {
       List<byte[]> forms = Stream.of(line.split(" ")).map(Base64.getDecoder()::decode).toList();
       for (byte[] bytes : forms) {
         DecodedPacket read =
             PacketCodec.decode(bytes.clone(), CLUSTER, new PacketOpener(() -> KEYS));
-        if (ClusterVersion.isSupported(bytes[2])) {
-          Envelope envelope =
-              assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
-          assertArrayEquals(forms.getFirst(), PacketCodec.encode(envelope));
-        } else {
-          assertEquals(new DecodedPacket.Rejected(PacketCodec.OLDER_VERSION), read);
-        }
+        Envelope envelope = assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
+        assertArrayEquals(forms.getFirst(), PacketCodec.encode(envelope));
       }
     }
   }
@@ -114,7 +114,7 @@ class EarlierPacketsTest {
 
   /// The schema of the release whose newest version this is.
   private static String schemaOf(int version) throws IOException {
-    for (Path release : Fixtures.all()) {
+    for (Path release : peers()) {
       String schema = Files.readString(release.resolve("schema.txt"));
       if (schema.startsWith("protocol " + version + "\n")) {
         return schema;

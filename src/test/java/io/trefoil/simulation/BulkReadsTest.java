@@ -50,7 +50,7 @@ class BulkReadsTest {
     for (int round = 0; round < 30; round++) {
       if (round == 5) {
         bulk.disturb();
-      } else if (round == 18 && first == Host.Release.THIS) {
+      } else if (round == 18) {
         bulk.cluster.world.apply(new Fault.Heal());
       }
       IntStream.range(0, 5).forEach(_ -> changeAnyKey());
@@ -59,7 +59,7 @@ class BulkReadsTest {
       bulk.cluster.run(Duration.ofMillis(bulk.cluster.random.nextInt(500)));
     }
 
-    assertEquals(first == Host.Release.THIS, counted > 0, "partitions that were counted");
+    assertTrue(counted > 0, "partitions that were counted");
     assertTrue(saved > 0);
     bulk.cluster.assertClean();
   }

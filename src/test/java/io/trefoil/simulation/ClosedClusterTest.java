@@ -102,33 +102,7 @@ class ClosedClusterTest {
   }
 
   @Test
-  void theCommandNeedsItsVersion() {
-    cluster.world.setRelease(cluster.world.host(2), Release.FIRST);
-    start();
-    awaitAll(RestoreState.NONE);
-
-    assertTrue(open(LOST_ID).orElseThrow().startsWith("this command needs cluster version 13"));
-
-    awaitAll(RestoreState.NONE);
-  }
-
-  @Test
-  void seedsThatCannotCloseTheClusterFoundNone() {
-    cluster.world.setAwaitsRestore(cluster.world.host(1), true);
-    cluster.world.setRelease(cluster.world.host(2), Release.FIRST);
-    start();
-    cluster.run(SOON);
-    assertEquals(Optional.empty(), cluster.node(0).map());
-    assertTrue(
-        cluster.node(0).maps().failureReason().orElseThrow().contains("needs cluster version 13"));
-
-    cluster.world.apply(new Fault.Install(2, Release.THIS));
-
-    awaitAll(RestoreState.CLOSED);
-  }
-
-  @Test
-  void aDescentNeedsItsVersionAndThenOutlastsRestarts() {
+  void aDescentOutlastsRestarts() {
     List<String> descent = List.of("20270104T091702.140Z-0000000000001057", "00000000000000aa");
     cluster.world.setAwaitsRestore(cluster.world.host(0), true);
     cluster.world.setRelease(cluster.world.host(2), Release.EARLIER);
@@ -136,36 +110,11 @@ class ClosedClusterTest {
     awaitAll(RestoreState.CLOSED);
     cluster.world.tell(
         cluster.world.host(0), new Notice.Commanded(new Command.Open(1, LOST_ID, descent)));
-    cluster.await(SOON, "the command is answered", () -> !refusals.isEmpty());
-    assertTrue(refusals.getFirst().orElseThrow().contains("needs cluster version 14"));
-
-    cluster.world.apply(new Fault.Install(2, Release.THIS));
-    cluster.await(SOON, "the version rises", () -> cluster.node(0).maps().version() >= 14);
-    cluster.world.tell(
-        cluster.world.host(0), new Notice.Commanded(new Command.Open(2, LOST_ID, descent)));
 
     var opened = new RestoreState(RestoreState.Phase.OPENED, LOST_ID, descent);
     awaitAll(opened);
     restartAll(false);
     awaitAll(opened);
-  }
-
-  @Test
-  void aRestoreSendsNothingThatAnEarlierReleaseWouldDrop() {
-    cluster.world.setAwaitsRestore(cluster.world.host(0), true);
-    cluster.world.setRelease(cluster.world.host(2), Release.EARLIER);
-    start();
-    awaitAll(RestoreState.CLOSED);
-    List<Optional<Outcome>> outcomes = new ArrayList<>();
-
-    for (int n = 0; n < 20; n++) {
-      var put = Request.of(Cluster.put(new Key("key " + n), "saved", new Condition.Always()));
-      assertTrue(cluster.world.ask(cluster.world.host(0), put.asRestore(true), outcomes::add));
-    }
-
-    cluster.await(SOON, "all are answered", () -> outcomes.size() == 20);
-    assertTrue(outcomes.stream().allMatch(each -> each.orElseThrow() instanceof Outcome.Done));
-    cluster.assertClean();
   }
 
   private void start() {

@@ -83,7 +83,6 @@ class MixedReleasesTest {
     assertEquals(1, map(0).epoch());
     int allowed =
         switch (last) {
-          case FIRST -> ClusterVersion.OLDEST;
           case EARLIER, HOLDING -> OLD;
           case THIS -> NEW;
         };

@@ -184,14 +184,6 @@ class RestorePagesTest {
     cluster.assertClean();
   }
 
-  @Test
-  void aClusterWithAnEarlierReleaseTakesNoPage() {
-    bulk = new BulkCluster(WorldSettings.of(Seeds.any(), 3), Rule.ALL, true, Host.Release.EARLIER);
-
-    assertEquals(REFUSED, bulk.ask(1, page(1, "saved", List.of(KEY))));
-    bulk.cluster.assertClean();
-  }
-
   /// As the command does, a refused page is written key by key. Some keys are deleted afterwards,
   /// and in the end all pages arrive once more.
   @ParameterizedTest

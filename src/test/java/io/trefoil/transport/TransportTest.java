@@ -1,5 +1,6 @@
 package io.trefoil.transport;
 
+import io.trefoil.core.clock.ClockReading;
 import static io.trefoil.transport.TestPeer.CLUSTER;
 import static io.trefoil.transport.TestPeer.eventually;
 import static io.trefoil.transport.TestPeer.join;
@@ -296,6 +297,38 @@ class TransportTest {
 
     a.send(b.peer(), List.of(nack(1)));
     eventually(() -> b.messages().equals(List.of(nack(1))));
+  }
+
+  /// Commit 3b47d119 marks the first packet of a stream with 12, whatever its cluster's version is.
+  @Test
+  void aStreamOfTheReleaseBeforeIsRead() throws IOException {
+    Envelope sent = a.envelope(b.id, nack(1));
+    var first =
+        new PacketHeader(
+            12, TestPeer.CLUSTER, a.id, 1, 0, NodeId.NONE, 0, HybridTimestamp.ZERO, ClockReading.NONE);
+
+    try (var socket = new Socket(b.transport.address().host(), b.transport.address().port())) {
+      socket.getOutputStream().write(PacketCodec.encodeHello(PacketEncryptor.NONE, first, a.transport.address()));
+      socket.getOutputStream().write(
+          PacketCodec.encodeForStream(
+              PacketEncryptor.NONE, PacketHeader.of(sent), List.of(EncodedMessage.of(sent.message()))));
+      eventually(() -> !b.received.isEmpty());
+    }
+
+    assertEquals(List.of(sent.message()), b.messages());
+  }
+
+  /// Commit 3b47d119 reads versions up to 14, and the releases before it do not.
+  @Test
+  void onlyTheReleaseBeforeCanReadAStream() throws IOException {
+    try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      a.send(new Peer(b.id, new Address("127.0.0.1", server.getLocalPort())), List.of(accept(20_000)));
+
+      try (Socket stream = server.accept()) {
+        byte[] start = stream.getInputStream().readNBytes(PacketCodec.LENGTH_BYTES + 3);
+        assertEquals(14, start[start.length - 1]);
+      }
+    }
   }
 
   @Test

@@ -365,7 +365,7 @@ public final class RandomValues {
 
   /// A cluster version that this build supports.
   public int clusterVersion() {
-    return oneOf(ClusterVersion.OLDEST, ClusterVersion.NEWEST);
+    return oneOf(ClusterVersion.OLDEST_STORED, ClusterVersion.OLDEST, ClusterVersion.NEWEST);
   }
 
   /// What leads from one map to another.

@@ -65,14 +65,12 @@ public final class ClusterRecords {
   /// The cluster's identity, its epoch, and whether it waits for its restore.
   ///
   /// @param epoch the epoch of the cluster map
-  /// @param version the cluster's version
   /// @param descent as in [RestoreState]
   /// @param clock goes on telling the cluster's time
   record ClusterState(
       SourceCluster origin,
       long epoch,
       RestoreState.Phase phase,
-      int version,
       List<String> descent,
       InstantSource clock) {}
 
@@ -105,7 +103,6 @@ public final class ClusterRecords {
         origin,
         view.path("epoch").asLong(),
         phase,
-        view.path("version").asInt(),
         Stream.of(answer.header("Trefoil-Descent").split(","))
             .map(String::strip)
             .filter(entry -> !entry.isEmpty())
@@ -113,9 +110,8 @@ public final class ClusterRecords {
         clockFrom(answer.header("Trefoil-Time")));
   }
 
-  /// This machine's clock is used only if the node does not tell the time.
   private static InstantSource clockFrom(String time) {
-    Instant told = time.isEmpty() ? Instant.now() : Instant.parse(time);
+    Instant told = Instant.parse(time);
     long nanos = System.nanoTime();
     return () -> told.plusNanos(System.nanoTime() - nanos);
   }
@@ -190,25 +186,18 @@ public final class ClusterRecords {
       throw new SnapshotGoneException();
     }
     Answer.Done page = done(answer);
-    return page.header("Content-Type").equals(BINARY)
-        ? page(SavedPage.parseFrom(page.body()))
-        : page(page.json());
+    if (!page.header("Content-Type").equals(BINARY)) {
+      throw new CommandFailedException(
+          ExitCode.NOT_DONE,
+          page.endpoint() + " is too old for this command. Upgrade the nodes, or use the command of their release.");
+    }
+    return page(SavedPage.parseFrom(page.body()));
   }
 
   private static Page page(SavedPage page) {
     return new Page(
         page.getRecordsList().stream().map(SavedRecord::of).toList(),
         page.hasNextFrom() ? position(page.getNextFrom(), page.getNextAfter()) : Optional.empty());
-  }
-
-  /// The page of a node that has not been upgraded yet.
-  private static Page page(JsonNode page) {
-    JsonNode next = page.path("next");
-    return new Page(
-        page.path("records").valueStream().map(ClusterRecords::saved).toList(),
-        next.isObject()
-            ? position(next.path("from").asInt(), next.path("after").asText(""))
-            : Optional.empty());
   }
 
   private static Optional<String> position(int from, String after) {
@@ -267,15 +256,6 @@ public final class ClusterRecords {
             .collect(Collectors.joining(", "));
     return Optional.of(away.isEmpty() ? "the cluster is not stable" : "the cluster lacks " + away)
         .filter(_ -> !view.path("stable").asBoolean());
-  }
-
-  private static SavedRecord saved(JsonNode json) {
-    return new SavedRecord(
-        new Key(json.path("key").asText()),
-        json.path("contentType").asText(),
-        Json.value(json),
-        json.path("version").asText(),
-        json.has("expires") ? Instant.parse(json.path("expires").asText()).toEpochMilli() : 0);
   }
 
   private static Answer.Done done(Answer answer) {

@@ -78,7 +78,7 @@ final class PageRestore {
     for (boolean isFirst = true; ; isFirst = false) {
       Optional<String> inequality = cluster.inequality();
       var pages = new PageRestore(cluster, cluster.state());
-      if (state.version() >= ClusterVersion.BULK && pages.isAlone()) {
+      if (pages.isAlone()) {
         return Optional.of(pages);
       }
       if (inequality.isEmpty()) {

@@ -321,7 +321,7 @@ public final class RestoreCommand extends ResultCommand {
     boolean isClosed = state.phase() == Phase.CLOSED;
     requireAllowed(backup.manifest().origin().clusterId(), state);
     List<String> descent =
-        open && state.version() >= RestoreState.LATER_VERSION
+        open
             ? backup.descentOfSuccessor()
             : List.of();
     exact |= isClosed;

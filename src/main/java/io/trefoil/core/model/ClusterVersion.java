@@ -9,23 +9,31 @@ package io.trefoil.core.model;
 /// | 12 | everything that release 84df5d27 has |
 /// | 13 | the version itself, and closed clusters, both in the cluster map |
 /// | 14 | every node votes only with a lease; the members' machines, the decommissioned nodes and the cluster's descent, in the map; the refusal of a restore's late writes; an overwrite without a prepare at other voters; a restore by pages, summaries for counts, and digests of snapshots |
+/// | 15 | staged locks, and votes that a coordinator counts itself |
 ///
 /// CONTRIBUTING.md says how to add a version, and when to remove one.
 public final class ClusterVersion {
 
-  /// The oldest version that this build can use. A node without a map uses it.
-  public static final int OLDEST = 12;
+  /// The oldest version of a data directory, or of the map in it. It never rises: what users have
+  /// stored opens in every later release.
+  public static final int OLDEST_STORED = 12;
+
+  /// The oldest version with which a received packet may be marked: the [#OLDEST] of the release
+  /// before. That release puts it on the first packet of each stream, and on all packets of a node
+  /// without a map.
+  public static final int OLDEST_RECEIVED = 12;
+
+  /// The oldest version that this build uses, also without a map or with an older one. It marks its
+  /// packets and its data directory with at least this, so that all earlier releases refuse them.
+  public static final int OLDEST = 14;
 
   /// The newest version that this build understands.
-  public static final int NEWEST = 14;
-
-  /// The version from which a restore, a backup and a count work on many keys at a time.
-  public static final int BULK = 14;
+  public static final int NEWEST = 15;
 
   private ClusterVersion() {}
 
-  /// Whether this build can work in a cluster of this version.
-  public static boolean isSupported(int version) {
-    return version >= OLDEST && version <= NEWEST;
+  /// Whether this build can read a data directory or a map of this version.
+  public static boolean isReadable(int version) {
+    return version >= OLDEST_STORED && version <= NEWEST;
   }
 }

@@ -20,12 +20,6 @@ public record RestoreState(Phase phase, long replaces, List<String> descent) {
   private static final Pattern ANCESTOR =
       Pattern.compile("(\\d{8}T\\d{6}\\.\\d{3}Z-)?[0-9a-f]{16}");
 
-  /// The [io.trefoil.core.model.ClusterVersion] that any state other than [#NONE] needs.
-  public static final int VERSION = 13;
-
-  /// The version that a [#descent] needs, and the refusal of a restore's late writes.
-  public static final int LATER_VERSION = 14;
-
   /// The state of a cluster that was founded open, and replaces no other.
   public static final RestoreState NONE = new RestoreState(Phase.NEVER_CLOSED, 0);
 

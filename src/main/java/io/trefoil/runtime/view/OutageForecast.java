@@ -150,7 +150,7 @@ final class OutageForecast {
       return new Outage(
           share, Optional.of(policy.lease().toSeconds()), List.of(), List.of(), message);
     }
-    Optional<Duration> timer = policy.survivorAfter(map);
+    Optional<Duration> timer = policy.survivorTimer();
     if (timer.isEmpty()) {
       return outage(share, missing, Optional.empty(), giveUp, "." + RISK + withoutReplica());
     }

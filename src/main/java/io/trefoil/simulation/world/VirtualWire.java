@@ -65,46 +65,7 @@ public final class VirtualWire {
 
   private static Map<String, NewerField> newerFields() {
     Map<String, NewerField> fields = new TreeMap<>();
-    fields.put("ClusterMap.version", new NewerField(13, false));
-    fields.put("Advanced.version", new NewerField(13, false));
-    fields.put("GenesisPromised.max_version", new NewerField(13, true));
-    fields.put("ClusterMap.restore_state", new NewerField(13, false));
-    fields.put("Advanced.restore_state", new NewerField(13, false));
-    fields.put("MapMessage.open", new NewerField(13, false));
-    fields.put("Change.is_restore", new NewerField(14, false));
-    fields.put("Kind.KIND_ALREADY_OPEN", new NewerField(14, false));
-    fields.put("Open.descent", new NewerField(14, false));
-    fields.put("RestoreState.descent", new NewerField(14, false));
-    fields.put("Open.nonce", new NewerField(13, false));
-    fields.put("Open.number", new NewerField(13, false));
-    fields.put("Open.replaces", new NewerField(13, false));
-    fields.put("RestoreState.phase", new NewerField(13, false));
-    fields.put("RestoreState.replaces", new NewerField(13, false));
-    fields.put("GenesisPromised.awaits_restore", new NewerField(13, true));
-    fields.put("MapMessage.force", new NewerField(14, true));
-    fields.put("Force.number", new NewerField(14, true));
-    fields.put("Force.given_up", new NewerField(14, true));
-    fields.put("Force.nonce", new NewerField(14, true));
-    fields.put("ClusterMap.decommissioned", new NewerField(14, false));
-    fields.put("Advanced.decommissioned", new NewerField(14, false));
-    fields.put("MapMember.machine", new NewerField(14, false));
-    fields.put("Report.machine", new NewerField(14, true));
-    fields.put("NodeReport.tokens", new NewerField(14, true));
-    fields.put("NodeReport.set_aside", new NewerField(14, true));
-    fields.put("Accept.if_at_most", new NewerField(14, false));
-    fields.put("CopyPage.is_idle", new NewerField(14, true));
-    String bulk =
-        """
-        RegisterMessage.ingest RegisterMessage.ingested
-        Ingest.number Ingest.restore Ingest.epoch Ingest.ballot Ingest.values
-        InitialValue.key InitialValue.value InitialValue.expires_at_millis
-        Ingested.number Ingested.is_stored Ingested.checksum Ingested.is_alone
-        ListingMessage.summarize ListingMessage.summaries Summaries.summaries
-        Summarize.epoch Summarize.partitions Summarize.after Summarize.end
-        Summary.partition Summary.keys Summary.bytes Summary.hash
-        SnapshotMessage.digest FetchPart.for_digest PartDigest.hash PartDigest.end
-        SavedPage.records SavedPage.next_from SavedPage.next_after""";
-    List.of(bulk.split("\\s", -1)).forEach(name -> fields.put(name, new NewerField(14, false)));
+    fields.put("NodeReport.set_aside", new NewerField(15, true));
     return Collections.unmodifiableMap(fields);
   }
 

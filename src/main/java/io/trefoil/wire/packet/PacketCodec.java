@@ -156,7 +156,7 @@ public final class PacketCodec {
     unless(bytes[0] == MAGIC_1 && bytes[1] == MAGIC_2, "magic");
     int version = Byte.toUnsignedInt(bytes[2]);
     unless(version <= ClusterVersion.NEWEST, NEWER_VERSION);
-    unless(version >= ClusterVersion.OLDEST && bytes.length > FRAME_BYTES, OLDER_VERSION);
+    unless(version >= ClusterVersion.OLDEST_RECEIVED && bytes.length > FRAME_BYTES, OLDER_VERSION);
     unless(bytes.length <= WireLimits.ENCRYPTED_PACKET_BYTES, "too-large");
     return version;
   }

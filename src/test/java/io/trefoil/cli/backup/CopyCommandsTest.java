@@ -1,5 +1,9 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.service.proto.BackupProto.Saved;
+import io.trefoil.service.proto.BackupProto.SavedPage;
+import java.util.Base64;
+import com.google.protobuf.ByteString;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -190,10 +194,8 @@ class CopyCommandsTest {
 
   private Path backUpWithRehearsal() {
     Path saved = folder.resolve("it's $saved");
-    String page =
-        "{\"records\": [{\"key\": \"k\", \"contentType\": \"a/b\", \"value\": \"%s\"}], \"next\": null}";
-    answer(store, PAGE, page.formatted("real"));
-    answer(other, PAGE, page.formatted("test"));
+    page(store, "k", "a/b", "real".getBytes(StandardCharsets.UTF_8));
+    page(other, "k", "a/b", "test".getBytes(StandardCharsets.UTF_8));
     answer(
         other,
         "/v1/cluster",
@@ -288,13 +290,8 @@ class CopyCommandsTest {
         "/v1/cluster",
         open.replace("\"epoch", "\"state\": \"closed\", \"stable\": true, \"epoch"));
     answer(store, LISTING, "{\"keys\": [], \"next\": null}");
-    answer(
-        store,
-        PAGE,
-        """
-        {"records": [{"key": "%s", "contentType": "%s", "base64": "%s"}], "next": null}
-        """
-            .formatted((Object[]) record.split(" ", -1)));
+    String[] fields = record.split(" ", -1);
+    page(store, fields[0], fields[1], Base64.getDecoder().decode(fields[2]));
   }
 
   @Test
@@ -370,7 +367,8 @@ class CopyCommandsTest {
         store,
         "/v1/snapshots",
         "{\"id\": \"" + SNAPSHOT + "\", \"time\": \"2027-01-04T08:00:00Z\"}");
-    answer(store, PAGE, "{\"records\": [], \"next\": null}");
+    store.values().put(PAGE, new byte[0]);
+    store.setTime(Instant.now());
     return store;
   }
 
@@ -379,6 +377,11 @@ class CopyCommandsTest {
         {"name": "small", "id": "%s", "epoch": 1, "partitions": {"total": %d}}
         """
         .formatted(id, partitions);
+  }
+
+  private static void page(FakeStore store, String key, String contentType, byte[] value) {
+    var record = Saved.newBuilder().setKey(key).setContentType(contentType).setValue(ByteString.copyFrom(value));
+    store.values().put(PAGE, SavedPage.newBuilder().addRecords(record).build().toByteArray());
   }
 
   private static void answer(FakeStore store, String path, String body) {

@@ -53,16 +53,6 @@ class FirstWritesTest extends RegisterScript {
   }
 
   @Test
-  void anOlderClusterPreparesAKeyThatHasARecord() {
-    network.version = Accept.IF_AT_MOST_VERSION - 1;
-    write(add(1), 0, 1, 2);
-    network.site(0).start();
-    List<Accept> accepts = collect(Accept.class);
-    write(add(1), 0, 1, 2);
-    assertFalse(accepts.isEmpty() || accepts.stream().anyMatch(a -> a.ifAtMost().isPresent()));
-  }
-
-  @Test
   void aRestartedProposerWhoseClockIsAheadEndsNoValue() {
     write(put("a").expiringAfter(600_000), 0, 1, 2);
     network.site(0).aheadMillis = 3_600_000;

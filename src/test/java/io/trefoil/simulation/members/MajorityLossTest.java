@@ -216,22 +216,6 @@ class MajorityLossTest {
     assertEquals(List.of(), cluster.world.violations());
   }
 
-  /// With `wait`, a node of version 13 votes without a lease.
-  @Test
-  void noTimerEndsTheWaitWhileNodesOfTheEarlierReleaseMayRun() {
-    cluster =
-        new Cluster(WorldSettings.of(Seeds.any(), 5).with(POLICY.with(MajorityLoss.SURVIVOR)));
-    cluster.world.setRelease(cluster.world.host(0), Host.Release.HOLDING);
-    cluster.world.startAll();
-    awaitStable();
-    chooseRoles();
-
-    cluster.world.apply(new Fault.Split(List.of(two)));
-    cluster.run(LONG);
-
-    assertFalse(writes(survivor));
-  }
-
   private void found(int nodes, MapPolicy policy) {
     cluster = Cluster.ready(WorldSettings.of(Seeds.any(), nodes).with(policy));
     awaitStable();

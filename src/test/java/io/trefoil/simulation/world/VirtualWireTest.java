@@ -65,14 +65,6 @@ class VirtualWireTest {
     assertEquals(List.of(), violated);
   }
 
-  @Test
-  void aNewerFieldInAnOlderPacketIsLostAndBreaksTheRule() {
-    assertEquals(
-        Optional.of(decided(ClusterVersion.OLDEST, NEWER_MAP.withVersion(ClusterVersion.OLDEST))),
-        wire.received(decided(ClusterVersion.OLDEST, NEWER_MAP), Release.FIRST));
-    assertEquals(List.of(VirtualWire.ALLOWED), violated);
-  }
-
   private static Envelope decided(int version, ClusterMap map) {
     var message = new Message.OfMap(new MapMessage.Decided(map, 1));
     return new Envelope(

@@ -318,13 +318,25 @@ class RocksStoreTest extends StoreContract {
     assertEquals("rwx------", PosixFilePermissions.toString(mode));
   }
 
-  /// Release 84df5d27 opens only format 9.
+  /// This release writes what those of these formats would drop.
+  @ParameterizedTest
+  @ValueSource(ints = {9, 13})
+  void anOldFormatRisesWhenTheFolderIsOpened(int old) throws IOException {
+    Path format = folder.resolve("one/format");
+    store.close();
+    Files.writeString(format, "trefoil " + old + "\n");
+
+    store = open(folder.resolve("one"));
+
+    assertEquals("trefoil " + ClusterVersion.OLDEST + "\n", Files.readString(format));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theFormatRisesWithTheFirstMapOfANewerVersion(boolean isDecided) throws IOException {
     Path format = folder.resolve("one/format");
     store.commit(List.of(new Write.OfMap(new MapWrite.Adopted(Samples.map(1)))), true);
-    assertEquals("trefoil 9\n", Files.readString(format));
+    assertEquals("trefoil " + ClusterVersion.OLDEST + "\n", Files.readString(format));
 
     var newer = Samples.map(2).withVersion(ClusterVersion.NEWEST);
     var ballot = new MapBallot(1, new NodeId(1));

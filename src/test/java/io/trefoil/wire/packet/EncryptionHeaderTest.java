@@ -91,7 +91,7 @@ class EncryptionHeaderTest {
     String head = HexFormat.of().formatHex(bytes, 0, EncryptionHeader.HEAD_BYTES);
     String id = K.toString().substring("key ".length());
     assertEquals(
-        "54460c0"
+        "54460e0"
             + peerCipher.kind
             + id
             + "0102030405060708"
@@ -183,10 +183,10 @@ class EncryptionHeaderTest {
 
   /// The tag covers the version, so one that this build supports is no way in either.
   private static String reasonForVersion(int changed) {
-    if (ClusterVersion.isSupported(changed)) {
-      return "forged";
+    if (changed < ClusterVersion.OLDEST_RECEIVED) {
+      return "older-version";
     }
-    return changed < ClusterVersion.OLDEST ? "older-version" : "newer-version";
+    return changed > ClusterVersion.NEWEST ? "newer-version" : "forged";
   }
 
   @Test

@@ -199,7 +199,7 @@ class PacketCodecTest {
     assertEquals("short", rejected(Arrays.copyOf(good, 3)));
     assertEquals("magic", rejected(with(good, 0, 'H')));
     assertEquals("newer-version", rejected(with(good, 2, ClusterVersion.NEWEST + 1)));
-    assertEquals("older-version", rejected(with(good, 2, ClusterVersion.OLDEST - 1)));
+    assertEquals("older-version", rejected(with(good, 2, ClusterVersion.OLDEST_RECEIVED - 1)));
     assertEquals("older-version", rejected(Arrays.copyOf(good, 4)), "an older node's refusal");
     assertEquals("encrypted", rejected(with(good, 3, 1)));
     assertEquals("too-large", rejected(Arrays.copyOf(good, WireLimits.MAP_PACKET_BYTES + 1)));

@@ -57,8 +57,7 @@ public final class SummaryCounter {
   /// Begins a count. The request gets exactly one reply.
   public void begin(long requestNumber, CountRequest request, ListingTurn turn) {
     Map<NodeId, List<Integer>> asked = new LinkedHashMap<>();
-    int to = directory.version() < ClusterVersion.BULK ? 0 : request.to();
-    for (int partition = request.from(); partition < to; partition++) {
+    for (int partition = request.from(); partition < request.to(); partition++) {
       for (NodeId voter : directory.replicaSet(partition).map(this::quorumOf).orElse(List.of())) {
         asked.computeIfAbsent(voter, _ -> new ArrayList<>()).add(partition);
       }

@@ -158,8 +158,7 @@ public final class Genesis {
                 ("the node at %s has a map of this cluster and is asked for it. If it is gone for"
                         + " good, restart this node")
                     .formatted(peer.address()))
-        .or(seeds::failureReason)
-        .or(genesisProposer::failureReason);
+        .or(seeds::failureReason);
   }
 
   /// A period has passed without a map.

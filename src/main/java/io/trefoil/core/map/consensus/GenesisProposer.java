@@ -1,5 +1,6 @@
 package io.trefoil.core.map.consensus;
 
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapBallot;
@@ -151,29 +152,18 @@ final class GenesisProposer {
   /// One seed that awaits a restore is enough to close the cluster. If the setting was forgotten on
   /// another seed, clients must still not find an empty store.
   private Optional<ClusterMap> found(List<MapMember> members, List<GenesisPromised> answers) {
-    if (GenesisSeeds.sameNames(members).isPresent() || failureReason().isPresent()) {
+    if (GenesisSeeds.sameNames(members).isPresent()) {
       return Optional.empty();
     }
     int version = answers.stream().mapToInt(GenesisPromised::maxVersion).min().orElseThrow();
     return Optional.of(
         genesisSettings
             .found(random.nextLong(), members)
-            .withVersion(version)
+            .withVersion(Math.max(ClusterVersion.OLDEST, version))
             .withRestoreState(isClosed() ? RestoreState.CLOSED : RestoreState.NONE));
   }
 
   private boolean isClosed() {
     return promises.values().stream().anyMatch(GenesisPromised::awaitsRestore);
-  }
-
-  /// Why the seeds that have promised cannot found a cluster together; empty if they can.
-  Optional<String> failureReason() {
-    return promises.values().stream()
-        .filter(seed -> isClosed() && seed.maxVersion() < RestoreState.VERSION)
-        .findFirst()
-        .map(
-            seed ->
-                "trefoil.cluster.await-restore needs cluster version %d, but the seed %s allows only %d"
-                    .formatted(RestoreState.VERSION, seed.self().name(), seed.maxVersion()));
   }
 }

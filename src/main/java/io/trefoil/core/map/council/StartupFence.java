@@ -111,8 +111,7 @@ public final class StartupFence {
     this.leaseTime = policy.lease();
     this.aloneAfter =
         rules.contains(Rule.REFUSE_OLD_DISKS)
-            ? Optional.of(policy.survivorAfter())
-                .filter(_ -> policy.onMajorityLoss() == MajorityLoss.SURVIVOR)
+            ? policy.survivorTimer()
             : Optional.of(Duration.ZERO);
   }
 

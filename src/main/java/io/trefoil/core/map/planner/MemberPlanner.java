@@ -88,9 +88,6 @@ final class MemberPlanner {
   /// @param all as from [#members]
   /// @param needed as from [#needed]
   List<MapMember> decommissioned(PlannerInput input, List<MapMember> all, List<MapMember> needed) {
-    if (input.map().version() < ClusterMap.DECOMMISSIONED_VERSION) {
-      return List.of();
-    }
     Stream<MapMember> leaving = all.stream().filter(m -> m.status() == MemberStatus.LEAVING);
     List<MapMember> out =
         Stream.concat(input.map().decommissioned().stream(), leaving)
@@ -163,7 +160,6 @@ final class MemberPlanner {
     return input
         .reports()
         .lastOf(member.id())
-        .filter(_ -> input.map().version() >= MapMember.MACHINE_VERSION)
         .map(Report::machine)
         .orElse(member.machine());
   }

@@ -164,12 +164,7 @@ public final class PendingAdminCommands {
     return Optional.of(new Answered(command.number(), Optional.empty())).filter(_ -> isFulfilled);
   }
 
-  /// The sender has checked the version, but its map may be ahead of the steward's.
   private static Optional<String> refusal(Open command, ClusterMap map) {
-    if (map.version()
-        < (command.descent().isEmpty() ? RestoreState.VERSION : RestoreState.LATER_VERSION)) {
-      return Optional.of("the steward does not know yet that the cluster's version has risen");
-    }
     return Optional.of("a cluster cannot replace itself")
         .filter(_ -> command.replaces() == map.clusterId());
   }

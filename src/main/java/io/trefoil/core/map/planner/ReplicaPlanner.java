@@ -60,7 +60,7 @@ final class ReplicaPlanner {
     Plan(PlannerInput input, List<MapMember> members) {
       this.input = input;
       this.epoch = input.map().epoch() + 1;
-      this.survivorAfter = policy.survivorAfter(input.map());
+      this.survivorAfter = policy.survivorTimer();
       this.wanted = targets.of(input.map(), members);
       members.forEach(member -> statuses.put(member.id(), status(member)));
       var snapshot = input.snapshot();

@@ -43,9 +43,6 @@ public record ClusterMap(
     RestoreState restoreState,
     List<MapMember> decommissioned) {
 
-  /// The cluster version from which the map has the decommissioned nodes.
-  public static final int DECOMMISSIONED_VERSION = 14;
-
   /// How many decommissioned nodes a map remembers.
   public static final int MAX_DECOMMISSIONED = 100;
 

@@ -10,8 +10,7 @@ import io.trefoil.core.ring.RingMember;
 /// @param id its identity
 /// @param name the operator's name for it
 /// @param zone its failure domain; empty if none was named
-/// @param machine the computer that it shares with others; empty if none was named, and before
-///   cluster version [#MACHINE_VERSION]
+/// @param machine the computer that it shares with others; empty if none was named
 /// @param weight its share of the ring relative to others, above 0
 /// @param address where its peers reached it when the map was made; membership knows later ones
 /// @param status what the cluster means to do with it
@@ -26,9 +25,6 @@ public record MapMember(
     Address address,
     MemberStatus status,
     boolean isJoining) {
-
-  /// The cluster version from which the map has the members' machines.
-  public static final int MACHINE_VERSION = 14;
 
   /// An active member that is not joining.
   public static MapMember active(NodeId id, String name, String zone, int weight, Address address) {

@@ -35,9 +35,6 @@ public record MapPolicy(
           Duration.ofMinutes(10),
           512);
 
-  /// The cluster version from which every node votes only with a lease.
-  private static final int LEASES_VERSION = 14;
-
   /// Refuses an eviction delay that is not longer than the lease.
   public MapPolicy {
     Check.that(evictionDelay.compareTo(lease) > 0, "the eviction delay is longer than the lease");
@@ -46,12 +43,9 @@ public record MapPolicy(
 
   /// How long most voters of a partition must be dead before the rest goes on without an operator's
   /// command; empty if it never does.
-  ///
-  /// Before version 14, a node that is set to [MajorityLoss#WAIT] votes without a lease, and no
-  /// other node knows its setting. Behind a broken network it would go on serving the partition.
-  public Optional<Duration> survivorAfter(ClusterMap map) {
+  public Optional<Duration> survivorTimer() {
     return Optional.of(survivorAfter)
-        .filter(_ -> onMajorityLoss == MajorityLoss.SURVIVOR && map.version() >= LEASES_VERSION);
+        .filter(_ -> onMajorityLoss == MajorityLoss.SURVIVOR);
   }
 
   /// The same with another choice for partitions that lose their majority.

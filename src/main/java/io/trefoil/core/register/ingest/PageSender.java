@@ -79,7 +79,6 @@ public final class PageSender {
     Map<NodeId, List<InitialValue>> voters = new LinkedHashMap<>();
     boolean isPossible =
         directory.isClosed()
-            && directory.version() >= ClusterVersion.BULK
             && clock.knowsTime(turn.now());
     for (int partition = 0; isPossible && partition < directory.partitions(); partition++) {
       ReplicaSet set = directory.replicaSet(partition).orElseThrow();

@@ -176,8 +176,7 @@ final class PaxosRound {
   /// without this node, and batches would wait for it in vain. A restore [always
   /// prepares][#maySkipPrepare].
   private boolean seemsCurrent(Register own) {
-    return context.directory().version() >= Accept.IF_AT_MOST_VERSION
-        && own.promised().equals(own.accepted())
+    return own.promised().equals(own.accepted())
         && own.record().flatMap(Record::lock).isEmpty()
         && !work.hasRestore()
         && !term.isKnownToBeOver()

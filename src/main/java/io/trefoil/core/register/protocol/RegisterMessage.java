@@ -73,10 +73,6 @@ public sealed interface RegisterMessage {
   record Accept(RoundId roundId, KeyLocation location, Proposal proposal, Optional<Ballot> ifAtMost)
       implements Ask {
 
-    /// The cluster version from which [#ifAtMost] may be other than [Ballot#ZERO]. An older voter
-    /// would accept without the condition.
-    public static final int IF_AT_MOST_VERSION = 14;
-
     /// A proposal for which a quorum has promised.
     public Accept(RoundId roundId, KeyLocation location, Proposal proposal) {
       this(roundId, location, proposal, Optional.empty());

@@ -46,7 +46,6 @@ final class PartLookup {
 
   private final Range range;
   private final NodeId self;
-  private final boolean takesDigests;
   private final Map<NodeId, Digest> digests = new LinkedHashMap<>();
 
   /// The digests of the [#answers].
@@ -56,10 +55,8 @@ final class PartLookup {
   private Optional<Located> located = Optional.empty();
 
   /// @param self this node, which sends the records if it is a holder
-  /// @param takesDigests whether the holders know digests
-  PartLookup(long number, PageBuilder page, Range range, NodeId self, boolean takesDigests) {
+  PartLookup(long number, PageBuilder page, Range range, NodeId self) {
     this.self = self;
-    this.takesDigests = takesDigests;
     this.number = number;
     this.page = page;
     this.range = range;
@@ -79,7 +76,7 @@ final class PartLookup {
               part.number(), range.partition, range.prefix, range.after, range.most);
       if (!answers.containsKey(holder) && (!digests.containsKey(holder) || differs(holder))) {
         boolean isForDigest =
-            takesDigests && !digests.containsKey(holder) && !holder.equals(senderOf(parts));
+            !digests.containsKey(holder) && !holder.equals(senderOf(parts));
         questions.put(holder, new FetchRecords(number, selection, isForDigest));
       }
     }

@@ -59,8 +59,7 @@ public final class SnapshotReader {
     if (needed.isEmpty() || page.hasProgress() && turn.nanos() - page.beganNanos >= PAGE_NANOS) {
       turn.reply(page.requestNumber, page.build());
     } else {
-      boolean takesDigests = directory.version() >= ClusterVersion.BULK;
-      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get(), self, takesDigests);
+      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get(), self);
       lookups.put(lookup.number, lookup);
       ask(lookup, turn);
     }

@@ -140,7 +140,7 @@ public final class ClusterMapCodec {
   /// Decodes the version of a map, which this build must understand.
   static int supportedVersion(int wire) throws UndecodableException {
     int version = decodeVersion(wire);
-    unless(ClusterVersion.isSupported(version), "cluster-version");
+    unless(ClusterVersion.isReadable(version), "cluster-version");
     return version;
   }
 
