@@ -79,7 +79,9 @@ class EarlierPacketsTest {
 
   /// The releases whose nodes may run beside those of this build.
   static List<Path> peers() throws IOException {
-    return Fixtures.all().stream().filter(each -> Files.exists(each.resolve("packets.txt"))).toList();
+    return Fixtures.all().stream()
+        .filter(each -> Files.exists(each.resolve("packets.txt")))
+        .toList();
   }
 
   /// Each line has a packet, and the same encrypted.
@@ -91,7 +93,8 @@ class EarlierPacketsTest {
       for (byte[] bytes : forms) {
         DecodedPacket read =
             PacketCodec.decode(bytes.clone(), CLUSTER, new PacketOpener(() -> KEYS));
-        Envelope envelope = assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
+        Envelope envelope =
+            assertInstanceOf(DecodedPacket.Packet.class, read).envelopes().getFirst();
         assertArrayEquals(forms.getFirst(), PacketCodec.encode(envelope));
       }
     }

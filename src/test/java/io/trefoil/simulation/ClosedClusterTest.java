@@ -1,21 +1,16 @@
 package io.trefoil.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.machine.Command;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Notice;
 import io.trefoil.core.machine.Rule;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
-import io.trefoil.core.operation.Condition;
-import io.trefoil.core.operation.Outcome;
-import io.trefoil.core.operation.Request;
 import io.trefoil.simulation.world.Fault;
 import io.trefoil.simulation.world.Host;
 import io.trefoil.simulation.world.Host.Release;

@@ -1,6 +1,5 @@
 package io.trefoil.transport;
 
-import io.trefoil.core.clock.ClockReading;
 import static io.trefoil.transport.TestPeer.CLUSTER;
 import static io.trefoil.transport.TestPeer.eventually;
 import static io.trefoil.transport.TestPeer.join;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trefoil.Ports;
+import io.trefoil.core.clock.ClockReading;
 import io.trefoil.core.map.protocol.MapMessage;
 import io.trefoil.core.map.protocol.ReplicationHealth;
 import io.trefoil.core.membership.protocol.MembershipMessage;
@@ -305,13 +305,27 @@ class TransportTest {
     Envelope sent = a.envelope(b.id, nack(1));
     var first =
         new PacketHeader(
-            12, TestPeer.CLUSTER, a.id, 1, 0, NodeId.NONE, 0, HybridTimestamp.ZERO, ClockReading.NONE);
+            12,
+            TestPeer.CLUSTER,
+            a.id,
+            1,
+            0,
+            NodeId.NONE,
+            0,
+            HybridTimestamp.ZERO,
+            ClockReading.NONE);
 
     try (var socket = new Socket(b.transport.address().host(), b.transport.address().port())) {
-      socket.getOutputStream().write(PacketCodec.encodeHello(PacketEncryptor.NONE, first, a.transport.address()));
-      socket.getOutputStream().write(
-          PacketCodec.encodeForStream(
-              PacketEncryptor.NONE, PacketHeader.of(sent), List.of(EncodedMessage.of(sent.message()))));
+      socket
+          .getOutputStream()
+          .write(PacketCodec.encodeHello(PacketEncryptor.NONE, first, a.transport.address()));
+      socket
+          .getOutputStream()
+          .write(
+              PacketCodec.encodeForStream(
+                  PacketEncryptor.NONE,
+                  PacketHeader.of(sent),
+                  List.of(EncodedMessage.of(sent.message()))));
       eventually(() -> !b.received.isEmpty());
     }
 
@@ -322,7 +336,8 @@ class TransportTest {
   @Test
   void onlyTheReleaseBeforeCanReadAStream() throws IOException {
     try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      a.send(new Peer(b.id, new Address("127.0.0.1", server.getLocalPort())), List.of(accept(20_000)));
+      a.send(
+          new Peer(b.id, new Address("127.0.0.1", server.getLocalPort())), List.of(accept(20_000)));
 
       try (Socket stream = server.accept()) {
         byte[] start = stream.getInputStream().readNBytes(PacketCodec.LENGTH_BYTES + 3);

@@ -400,7 +400,8 @@ public final class RandomMessages {
           new RegisterMessage.Recalled(roundId(), values.some(3, this::outcome));
       case RegisterMessage.Recalled _ -> submit();
       case RegisterMessage.Submit _ -> applied();
-      case RegisterMessage.Applied _ ->
+      case RegisterMessage.Applied _ -> new RegisterMessage.Vote(applied());
+      case RegisterMessage.Vote _ ->
           new RegisterMessage.Delayed(values.bits(), values.below(1 << 20), values.below(2) == 0);
       case RegisterMessage.Delayed _ ->
           new RegisterMessage.Declined(values.bits(), values.millis(0), values.millis(0));

@@ -26,6 +26,7 @@ import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.RestoreState;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Value;
@@ -174,7 +175,18 @@ public final class RandomValues {
         transactionId(),
         version(),
         maybe(() -> new LockId(key(), version())),
-        some(1, () -> write(key())));
+        some(1, () -> write(key())),
+        maybe(this::stage));
+  }
+
+  private Stage stage() {
+    return new Stage(
+        key(),
+        millis(0),
+        some(2, this::key),
+        maybe(this::plainRecord),
+        some(1, () -> outcome(Ballot.ZERO)),
+        coin());
   }
 
   private DecidedWrite write(Key key) {
@@ -184,11 +196,15 @@ public final class RandomValues {
 
   private TransactionStep step(Key key) {
     var lock = new LockId(key, version());
-    return switch (below(4)) {
+    return switch (below(6)) {
       case 0 ->
           new TransactionStep.Lock(key, transactionId(), maybe(() -> lock), some(2, this::bits));
       case 1 -> new TransactionStep.Commit(lock, List.of(write(key())));
       case 2 -> new TransactionStep.Release(write(key));
+      case 3 ->
+          new TransactionStep.Offer(
+              key, transactionId(), new Version(ballotOrZero()), coin(), stage());
+      case 4 -> new TransactionStep.Pin(key, transactionId(), millis(0));
       default -> new TransactionStep.Abort(lock);
     };
   }

@@ -15,11 +15,9 @@ import io.trefoil.client.RequestProblem;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.http.Answer;
 import io.trefoil.client.http.HttpCall;
-import io.trefoil.client.http.Json;
 import io.trefoil.client.http.KeyPath;
 import io.trefoil.client.http.Transport;
 import io.trefoil.core.model.InitialValue;
-import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.IngestRequest;
@@ -189,7 +187,8 @@ public final class ClusterRecords {
     if (!page.header("Content-Type").equals(BINARY)) {
       throw new CommandFailedException(
           ExitCode.NOT_DONE,
-          page.endpoint() + " is too old for this command. Upgrade the nodes, or use the command of their release.");
+          page.endpoint()
+              + " is too old for this command. Upgrade the nodes, or use the command of their release.");
     }
     return page(SavedPage.parseFrom(page.body()));
   }

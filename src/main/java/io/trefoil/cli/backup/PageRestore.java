@@ -14,7 +14,6 @@ import io.trefoil.cli.load.RecordLine;
 import io.trefoil.cli.load.RecordOutcome;
 import io.trefoil.cli.load.RecordPipeline;
 import io.trefoil.cli.load.RecordSource;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.operation.IngestRequest;
 import io.trefoil.core.ring.Partitions;

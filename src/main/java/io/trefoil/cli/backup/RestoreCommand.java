@@ -26,7 +26,6 @@ import io.trefoil.cli.load.RecordResult;
 import io.trefoil.client.Trefoil;
 import io.trefoil.client.TrefoilBuilder;
 import io.trefoil.client.TrefoilException;
-import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.RestoreState.Phase;
 import io.trefoil.files.FileErrors;
 import java.io.IOException;
@@ -320,10 +319,7 @@ public final class RestoreCommand extends ResultCommand {
     }
     boolean isClosed = state.phase() == Phase.CLOSED;
     requireAllowed(backup.manifest().origin().clusterId(), state);
-    List<String> descent =
-        open
-            ? backup.descentOfSuccessor()
-            : List.of();
+    List<String> descent = open ? backup.descentOfSuccessor() : List.of();
     exact |= isClosed;
     conflictPolicy = exact ? ConflictPolicy.OVERWRITE : conflictPolicy;
     TrefoilBuilder builder = nodes.bulkBuilder(options.retryTimeout());

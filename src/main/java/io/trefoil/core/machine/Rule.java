@@ -154,6 +154,46 @@ public enum Rule {
   /// Otherwise they would miss a key that came and went.
   COMPARE_REMOVALS,
 
+  /// A coordinator takes a proposer's early answer only when it has voted for the same ballot.
+  /// Otherwise it would acknowledge a write that only one disk holds.
+  COUNT_OWN_VOTE,
+
+  /// A lock is staged only on the version that its transaction has run on, and only if the value is
+  /// present or absent as it was. Otherwise the transaction would overwrite what it has not seen.
+  STAGE_ONLY_THE_GUESS,
+
+  /// A lock is not staged if its Idempotency-Key has an outcome. Otherwise a retry would be
+  /// applied.
+  STAGE_NO_RETRY,
+
+  /// A transaction is not staged if one of its values may expire before its deadline. Otherwise it
+  /// could see a value after another one with the same expiry has ended.
+  STAGE_NO_EXPIRING_VALUE,
+
+  /// A transaction that fails on guessed records runs again under locks. The guess may be stale.
+  ANSWER_NO_GUESS,
+
+  /// A transaction whose offers have no answer is unknown until one of its locks is certain to be
+  /// missing. Otherwise another node could commit it after its client was told that it was not
+  /// done.
+  DOUBT_SILENT_OFFERS,
+
+  /// A resolver aborts a transaction with staged locks only if one of them is missing. Otherwise it
+  /// could abort one that has been acknowledged.
+  ASK_STAGED_KEYS,
+
+  /// A coordinator cannot abort a staged lock that a resolver has counted. Otherwise the resolver
+  /// could commit a transaction that was not done.
+  PIN_STAGED_LOCKS,
+
+  /// A staged lock that a resolver has found missing is refused if it comes later. Otherwise the
+  /// coordinator could acknowledge a transaction that has been aborted.
+  BAR_MISSING_LOCKS,
+
+  /// An offer whose time is not after the key's horizon is refused, because its bar may have been
+  /// dropped.
+  BAR_BY_HORIZON,
+
   /// A tombstone with a lock is neither removed nor hidden from listings, because the transaction
   /// may be creating the key.
   KEEP_LOCKED_TOMBSTONES,
@@ -264,6 +304,10 @@ public enum Rule {
   /// A locked key in a snapshot has the write that its primary has decided. Otherwise the snapshot
   /// could hold half a transaction.
   SNAPSHOT_DECISIONS,
+
+  /// A snapshot has the writes of a transaction whose locks are all staged in it. Otherwise it
+  /// could lack a transaction that was acknowledged.
+  SNAPSHOT_STAGED_LOCKS,
 
   /// Watchers learn of a change only when a quorum of the key's voters has accepted it. Before
   /// that, it may never take effect.

@@ -11,5 +11,8 @@ public enum Lane {
   /// The reads and changes of single keys.
   ORDINARY,
   /// Requests for a lock.
-  LOCK
+  LOCK,
+  /// No batch has this lane. Its [Receipt] is a *bar*: it has the number of an attempt, and keeps
+  /// that attempt and the coordinator's earlier ones from staging a lock.
+  BAR
 }

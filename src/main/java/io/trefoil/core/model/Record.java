@@ -86,9 +86,9 @@ public record Record(
         .orElse(List.of());
   }
 
-  /// The size of the value and of the lock's decision, in bytes.
+  /// The size of the value and of the writes in the lock, in bytes.
   public int payloadBytes() {
-    return valueBytes() + (lock.isPresent() ? DecidedWrite.bytesOf(lock.get().decision()) : 0);
+    return valueBytes() + (lock.isPresent() ? lock.get().bytes() : 0);
   }
 
   /// Whether the value must be replaced with a tombstone now. A locked value does not expire.
@@ -99,14 +99,14 @@ public record Record(
   }
 
   /// A small version of this record: a value keeps only its media type, and a lock loses its
-  /// decision.
+  /// writes.
   public Record withoutContent() {
     return new Record(
         version,
         value.map(full -> new Value(new byte[0], full.contentType())),
         expiresAtMillis,
         base,
-        lock.map(full -> full.deciding(List.of())));
+        lock.map(KeyLock::withoutContent));
   }
 
   /// Whether a write in place of this record leads to free space, so that full disks allow it: it

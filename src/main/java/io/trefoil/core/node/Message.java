@@ -18,7 +18,9 @@ public sealed interface Message {
   default boolean showsVotes() {
     return switch (this) {
       case OfRegister(var inner) ->
-          inner instanceof RegisterMessage.Answer || inner instanceof RegisterMessage.Ingested;
+          inner instanceof RegisterMessage.Answer
+              || inner instanceof RegisterMessage.Vote
+              || inner instanceof RegisterMessage.Ingested;
       case OfStabilization _, OfListing _, OfWatch _ -> true;
       case OfMembership _, OfMap _, OfSnapshot _, OfBroadcast _, OfReport _ -> false;
     };

@@ -27,6 +27,7 @@ public sealed interface Operation {
       case Put put -> put.value().bytes().length;
       case Call call -> call.program().length;
       case Get _, Inspect _, Delete _, Add _, Expire _, Check _ -> 0;
+      case TransactionStep.Offer offer -> offer.stage().bytes();
       case TransactionStep step -> DecidedWrite.bytesOf(step.writes());
       case Transaction transaction -> transaction.bytes();
     };
@@ -53,7 +54,8 @@ public sealed interface Operation {
             case Condition.Present _, Condition.VersionIn _ -> OperationKind.UPDATE;
           };
       case Transaction _ -> OperationKind.TRANSACTION;
-      case TransactionStep.Lock _ -> OperationKind.LOCK;
+      case TransactionStep.Lock _, TransactionStep.Offer _, TransactionStep.Pin _ ->
+          OperationKind.LOCK;
       case TransactionStep.Commit _ -> OperationKind.COMMIT;
       case TransactionStep.Release _, TransactionStep.Abort _ -> OperationKind.RELEASE;
     };

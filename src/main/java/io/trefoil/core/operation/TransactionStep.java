@@ -4,7 +4,9 @@ import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.LockId;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.TransactionId;
+import io.trefoil.core.model.Version;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +20,7 @@ public sealed interface TransactionStep extends Operation.Change {
 
   @Override
   default Lane lane() {
-    return this instanceof Lock ? Lane.LOCK : Lane.RELEASE;
+    return this instanceof Lock || this instanceof Offer ? Lane.LOCK : Lane.RELEASE;
   }
 
   /// The writes that the step carries.
@@ -28,7 +30,12 @@ public sealed interface TransactionStep extends Operation.Change {
 
   /// Whether its sender needs to see the key's record, including the lock.
   default boolean needsRecord() {
-    return this instanceof Lock || this instanceof Abort;
+    return this instanceof Lock || isOfResolver();
+  }
+
+  /// Whether it is a step with which an abandoned transaction is examined.
+  default boolean isOfResolver() {
+    return this instanceof Abort || this instanceof Pin;
   }
 
   /// Waits until the key is free, and locks it.
@@ -37,6 +44,20 @@ public sealed interface TransactionStep extends Operation.Change {
   /// @param idempotencies the Idempotency-Keys whose stored outcomes the answer must contain
   record Lock(Key key, TransactionId owner, Optional<LockId> primary, List<Long> idempotencies)
       implements TransactionStep {}
+
+  /// Stages a lock if the key is free, and is as the coordinator has guessed. It never waits, and
+  /// is refused otherwise.
+  ///
+  /// @param guessed the version of the record on which the transaction has run
+  /// @param hasValue whether that record has a value. An expiry keeps the version
+  record Offer(Key key, TransactionId owner, Version guessed, boolean hasValue, Stage stage)
+      implements TransactionStep {}
+
+  /// Settles whether a key has a staged lock of this attempt: it [pins][Stage#isPinned] the lock,
+  /// or [bars][Lane#BAR] it if it is missing.
+  ///
+  /// @param untilMillis as in the attempt's [Stage]
+  record Pin(Key key, TransactionId owner, long untilMillis) implements TransactionStep {}
 
   /// Stores the decision in the primary lock, which commits the transaction.
   ///
@@ -61,11 +82,11 @@ public sealed interface TransactionStep extends Operation.Change {
     }
   }
 
-  /// Removes a primary lock, unless it has a decision.
-  record Abort(LockId primary) implements TransactionStep {
+  /// Removes a primary or a staged lock, unless it has a decision or is pinned.
+  record Abort(LockId lock) implements TransactionStep {
     @Override
     public Key key() {
-      return primary.key();
+      return lock.key();
     }
   }
 }

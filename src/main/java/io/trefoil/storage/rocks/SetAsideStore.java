@@ -2,6 +2,7 @@ package io.trefoil.storage.rocks;
 
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
 import io.trefoil.storage.StoreCodecs;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -23,6 +25,8 @@ public final class SetAsideStore {
 
   /// The writes of committed transactions, which their keys may not have got yet.
   private final Map<LockId, Record> decided = new HashMap<>();
+
+  private final Map<Key, KeyLock> staged = new HashMap<>();
 
   private SetAsideStore(RocksDatabase database, StoreCodecs codecs) {
     this.database = database;
@@ -42,20 +46,25 @@ public final class SetAsideStore {
     RocksLibrary.loadWithoutCopy(folder.resolve("../../native"));
     try (RocksDatabase database = RocksDatabase.openReadOnly(folder, folder.resolve("synced"))) {
       var store = new SetAsideStore(database, codecs);
-      store.forEach((_, record) -> store.noteDecision(record));
+      store.forEach(store::noteLock);
       store.forEach((key, record) -> reader.accept(key, store.committed(key, record)));
     } catch (RocksDBException | IllegalArgumentException failure) {
       throw new IOException(folder + " cannot be read: " + failure.getMessage(), failure);
     }
   }
 
-  private void noteDecision(Record record) {
+  private void noteLock(Key key, Record record) {
+    record.lock().filter(lock -> lock.stage().isPresent()).ifPresent(lock -> staged.put(key, lock));
     record.lock().stream()
         .flatMap(lock -> lock.decision().stream())
         .forEach(write -> write.record().ifPresent(next -> decided.put(write.lock(), next)));
   }
 
   private Record committed(Key key, Record record) {
+    KeyLock own = staged.get(key);
+    if (own != null && own.isCommitted(each -> Optional.ofNullable(staged.get(each)))) {
+      return own.stagedWrite().orElse(record);
+    }
     return record.lock().map(lock -> decided.get(new LockId(key, lock.version()))).orElse(record);
   }
 

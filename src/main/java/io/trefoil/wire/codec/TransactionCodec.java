@@ -9,6 +9,7 @@ import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Version;
 import io.trefoil.core.operation.Operation;
@@ -16,7 +17,9 @@ import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.RegisterProto;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /// Encodes and decodes the locks, steps and messages of transactions.
@@ -58,6 +61,7 @@ final class TransactionCodec {
     lock.primary()
         .ifPresent(primary -> encode(out, ModelProto.KeyLock.PRIMARY_FIELD_NUMBER, primary));
     lock.decision().forEach(write -> encode(out, ModelProto.KeyLock.DECISION_FIELD_NUMBER, write));
+    lock.stage().ifPresent(stage -> encode(out, ModelProto.KeyLock.STAGE_FIELD_NUMBER, stage));
     out.end(message);
   }
 
@@ -66,7 +70,36 @@ final class TransactionCodec {
         transactionId(in.message(ModelProto.KeyLock.OWNER_FIELD_NUMBER)),
         new Version(ModelCodec.drawn(in.message(ModelProto.KeyLock.VERSION_FIELD_NUMBER))),
         in.optional(ModelProto.KeyLock.PRIMARY_FIELD_NUMBER, TransactionCodec::lockId),
-        in.repeated(ModelProto.KeyLock.DECISION_FIELD_NUMBER, TransactionCodec::write));
+        in.repeated(ModelProto.KeyLock.DECISION_FIELD_NUMBER, TransactionCodec::write),
+        in.optional(ModelProto.KeyLock.STAGE_FIELD_NUMBER, TransactionCodec::stage));
+  }
+
+  private static void encode(ProtoWriter out, int field, Stage stage) {
+    int message = out.begin(field);
+    out.key(ModelProto.Stage.PRIMARY_FIELD_NUMBER, stage.primary());
+    out.varint(ModelProto.Stage.UNTIL_MILLIS_FIELD_NUMBER, stage.untilMillis());
+    stage.others().forEach(key -> out.key(ModelProto.Stage.OTHERS_FIELD_NUMBER, key));
+    stage.write().ifPresent(record -> encode(out, ModelProto.Stage.WRITE_FIELD_NUMBER, record));
+    DedupStateCodec.encodeOutcomes(
+        out, ModelProto.Stage.OUTCOMES_FIELD_NUMBER, stage.outcomes(), Ballot.ZERO);
+    out.bool(ModelProto.Stage.IS_PINNED_FIELD_NUMBER, stage.isPinned());
+    out.end(message);
+  }
+
+  private static Stage stage(ProtoReader in) throws UndecodableException {
+    Key primary = in.key(ModelProto.Stage.PRIMARY_FIELD_NUMBER);
+    long untilMillis = ModelCodec.millis(in.varint(ModelProto.Stage.UNTIL_MILLIS_FIELD_NUMBER));
+    List<Key> others = new ArrayList<>();
+    while (in.has(ModelProto.Stage.OTHERS_FIELD_NUMBER)) {
+      others.add(in.key(ModelProto.Stage.OTHERS_FIELD_NUMBER));
+    }
+    return new Stage(
+        primary,
+        untilMillis,
+        List.copyOf(others),
+        in.optional(ModelProto.Stage.WRITE_FIELD_NUMBER, TransactionCodec::plainRecord),
+        DedupStateCodec.outcomes(in, ModelProto.Stage.OUTCOMES_FIELD_NUMBER, Ballot.ZERO),
+        in.bool(ModelProto.Stage.IS_PINNED_FIELD_NUMBER));
   }
 
   private static void encode(ProtoWriter out, int field, DecidedWrite write) {
@@ -109,6 +142,11 @@ final class TransactionCodec {
     return record;
   }
 
+  /// Whether a step's field comes after all other fields of its `Change`.
+  static boolean comesLast(TransactionStep step) {
+    return step instanceof TransactionStep.Offer || step instanceof TransactionStep.Pin;
+  }
+
   /// Encodes a step as the function of a `Change`.
   static void encode(ProtoWriter out, TransactionStep step) {
     switch (step) {
@@ -131,8 +169,23 @@ final class TransactionCodec {
       }
       case TransactionStep.Release(var write) ->
           encode(out, ModelProto.Change.RELEASE_FIELD_NUMBER, write);
-      case TransactionStep.Abort(var primary) ->
-          encode(out, ModelProto.Change.ABORT_FIELD_NUMBER, primary);
+      case TransactionStep.Abort(var lock) ->
+          encode(out, ModelProto.Change.ABORT_FIELD_NUMBER, lock);
+      case TransactionStep.Offer offer -> {
+        int message = out.begin(ModelProto.Change.OFFER_FIELD_NUMBER);
+        encode(out, ModelProto.Change.Offer.OWNER_FIELD_NUMBER, offer.owner());
+        ModelCodec.encode(
+            out, ModelProto.Change.Offer.GUESSED_FIELD_NUMBER, offer.guessed().ballot());
+        out.bool(ModelProto.Change.Offer.HAS_VALUE_FIELD_NUMBER, offer.hasValue());
+        encode(out, ModelProto.Change.Offer.STAGE_FIELD_NUMBER, offer.stage());
+        out.end(message);
+      }
+      case TransactionStep.Pin pin -> {
+        int message = out.begin(ModelProto.Change.PIN_FIELD_NUMBER);
+        encode(out, ModelProto.Change.Pin.OWNER_FIELD_NUMBER, pin.owner());
+        out.varint(ModelProto.Change.Pin.UNTIL_MILLIS_FIELD_NUMBER, pin.untilMillis());
+        out.end(message);
+      }
     }
   }
 
@@ -167,11 +220,35 @@ final class TransactionCodec {
     return Optional.of(step);
   }
 
+  /// Decodes a function that [comes last][#comesLast]; empty if the `Change` has none.
+  static Optional<Operation.Change> lastStep(ProtoReader change, Key key)
+      throws UndecodableException {
+    int field =
+        change.oneof(ModelProto.Change.OFFER_FIELD_NUMBER, ModelProto.Change.PIN_FIELD_NUMBER);
+    if (field == 0) {
+      return Optional.empty();
+    }
+    ProtoReader in = change.message(field);
+    return Optional.of(
+        field == ModelProto.Change.OFFER_FIELD_NUMBER
+            ? new TransactionStep.Offer(
+                key,
+                transactionId(in.message(ModelProto.Change.Offer.OWNER_FIELD_NUMBER)),
+                ModelCodec.version(in.message(ModelProto.Change.Offer.GUESSED_FIELD_NUMBER)),
+                in.bool(ModelProto.Change.Offer.HAS_VALUE_FIELD_NUMBER),
+                stage(in.message(ModelProto.Change.Offer.STAGE_FIELD_NUMBER)))
+            : new TransactionStep.Pin(
+                key,
+                transactionId(in.message(ModelProto.Change.Pin.OWNER_FIELD_NUMBER)),
+                ModelCodec.millis(in.varint(ModelProto.Change.Pin.UNTIL_MILLIS_FIELD_NUMBER))));
+  }
+
   static int numberOf(Lane lane) {
     return switch (lane) {
       case ORDINARY -> ModelProto.Lane.LANE_ORDINARY_VALUE;
       case LOCK -> ModelProto.Lane.LANE_LOCK_VALUE;
       case RELEASE -> ModelProto.Lane.LANE_RELEASE_VALUE;
+      case BAR -> ModelProto.Lane.LANE_BAR_VALUE;
     };
   }
 
@@ -180,6 +257,7 @@ final class TransactionCodec {
       case ModelProto.Lane.LANE_ORDINARY_VALUE -> Lane.ORDINARY;
       case ModelProto.Lane.LANE_LOCK_VALUE -> Lane.LOCK;
       case ModelProto.Lane.LANE_RELEASE_VALUE -> Lane.RELEASE;
+      case ModelProto.Lane.LANE_BAR_VALUE -> Lane.BAR;
       default -> throw UndecodableException.newer();
     };
   }

@@ -1,18 +1,17 @@
 package io.trefoil.cli.backup;
 
-import io.trefoil.service.proto.BackupProto.Saved;
-import io.trefoil.service.proto.BackupProto.SavedPage;
-import java.util.Base64;
-import com.google.protobuf.ByteString;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.trefoil.cli.FakeStore;
 import io.trefoil.cli.FakeStore.Reply;
 import io.trefoil.cli.TestConsole;
 import io.trefoil.cli.backup.file.ForeignBackup;
+import io.trefoil.service.proto.BackupProto.Saved;
+import io.trefoil.service.proto.BackupProto.SavedPage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -380,7 +380,11 @@ class CopyCommandsTest {
   }
 
   private static void page(FakeStore store, String key, String contentType, byte[] value) {
-    var record = Saved.newBuilder().setKey(key).setContentType(contentType).setValue(ByteString.copyFrom(value));
+    var record =
+        Saved.newBuilder()
+            .setKey(key)
+            .setContentType(contentType)
+            .setValue(ByteString.copyFrom(value));
     store.values().put(PAGE, SavedPage.newBuilder().addRecords(record).build().toByteArray());
   }
 

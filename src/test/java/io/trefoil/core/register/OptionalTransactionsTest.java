@@ -28,6 +28,7 @@ class OptionalTransactionsTest extends TransactionScript {
   @ParameterizedTest
   @CsvSource({"0, false", "1, false", "3, false", "0, true", "1, true", "3, true"})
   void withoutTcpItIsNotDoneAndItsKeysAreFree(int node, boolean isBlockedAtAll) {
+    lockFirst();
     isLost =
         packet ->
             carriesDecision(packet)
@@ -45,6 +46,7 @@ class OptionalTransactionsTest extends TransactionScript {
 
   @Test
   void aCommitThatArrivesAfterItsWithdrawalHasNoEffect() {
+    lockFirst();
     long number = network.ask(3, TRANSFER);
     network.deliver(step(Commit.class, A).negate());
     var late = List.copyOf(network.packets);
@@ -79,6 +81,7 @@ class OptionalTransactionsTest extends TransactionScript {
 
   @Test
   void itDoesNotCommitInTheSecondHalfOfItsTime() {
+    lockFirst();
     long number = network.ask(3, TRANSFER.within(400));
     network.run(250, step(Lock.class, B).negate());
 

@@ -54,6 +54,9 @@ final class RegisterNetwork extends PulsedNetwork {
   /// The version of the cluster.
   int version = ClusterVersion.NEWEST;
 
+  /// How far the nodes believe that they are apart.
+  int distanceMillis;
+
   /// Whether all disks count as full.
   boolean areDisksFull;
 
@@ -190,6 +193,11 @@ final class RegisterNetwork extends PulsedNetwork {
     @Override
     public int version() {
       return version;
+    }
+
+    @Override
+    public int distanceMillis() {
+      return distanceMillis;
     }
 
     @Override

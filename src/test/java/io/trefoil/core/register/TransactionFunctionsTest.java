@@ -157,6 +157,7 @@ class TransactionFunctionsTest extends TransactionScript {
 
   @Test
   void foundKeysThatDoNotFitIntoTheGroupWaitForTheNextAttempt() {
+    lockFirst();
     var batches = collect(RegisterMessage.Submit.class);
     network.ask(3, transaction(delete(A)));
     network.ask(3, reading(Operation.Transaction.MAX_SIZE - 1, true));
@@ -170,6 +171,7 @@ class TransactionFunctionsTest extends TransactionScript {
 
   @Test
   void aGroupLeavesWritesThatDoNotFitIntoItsDecisionToTheNextAttempt() {
+    lockFirst();
     var batches = collect(RegisterMessage.Submit.class);
     var value = Optional.of(Value.of(new byte[400_000]));
     List<Long> asked = keys(5).map(key -> network.ask(3, writing(key, key, _ -> value))).toList();

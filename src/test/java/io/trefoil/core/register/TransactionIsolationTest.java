@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class TransactionIsolationTest extends TransactionScript {
   @RuleTest(Rule.ABORT_STALLED)
   void aCoordinatorWhoseCommitIsBlockedLosesItsLocks(Set<Rule> rules) {
-    network = new RegisterNetwork(NODES, rules);
+    lockFirst();
+    startWith(rules);
     isLost =
         step(Commit.class, A)
             .or(
@@ -43,6 +44,7 @@ class TransactionIsolationTest extends TransactionScript {
 
   @Test
   void aSlowTransactionThatMakesProgressKeepsItsLocks() {
+    lockFirst();
     List<Key> keys = IntStream.range(0, 24).mapToObj(i -> new Key("k" + i)).toList();
     Request[] adds =
         Stream.concat(Stream.of(A), keys.stream()).map(key -> add(key, 1)).toArray(Request[]::new);
@@ -96,7 +98,7 @@ class TransactionIsolationTest extends TransactionScript {
 
   @RuleTest(Rule.EXPIRE_AT_ONE_INSTANT)
   void valuesThatExpireTogetherAreNeverSeenApart(Set<Rule> rules) {
-    network = new RegisterNetwork(NODES, rules);
+    startWith(rules);
     committed(ask(transaction(add(A, 1).expiringAfter(100), add(B, 1).expiringAfter(100)), ALL));
     network.run(60, connect(ALL));
     long number = network.ask(3, transaction(get(A), get(B), delete(C)));

@@ -18,11 +18,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 
-/// For each rule of transactions, a case that goes wrong without it.
+/// For each rule of transactions that take their locks first, a case that goes wrong without it.
 class TransactionRulesTest extends TransactionScript {
   @BeforeEach
   void start(Set<Rule> rules) {
     network = new RegisterNetwork(NODES, rules);
+    lockFirst();
   }
 
   @RuleTest({Rule.WAIT_FOR_LOCKS, Rule.KEEP_DECISIONS})

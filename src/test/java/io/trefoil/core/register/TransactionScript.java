@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.core.MachineNetwork;
+import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Operation;
@@ -18,6 +20,7 @@ import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +36,18 @@ abstract class TransactionScript extends RegisterScript {
 
   /// A client of another node than 3, while node 3 is silent.
   static final int[] OTHERS = {4, 0, 1, 2};
+
+  /// From now on no lock is staged, as in an older cluster, and for transactions that have waited.
+  void lockFirst() {
+    network.version = Stage.VERSION - 1;
+  }
+
+  /// Begins again with other rules, in a cluster of the same version.
+  void startWith(Set<Rule> rules) {
+    int version = network.version;
+    network = new RegisterNetwork(NODES, rules);
+    network.version = version;
+  }
 
   static Request transaction(Request... operations) {
     return Request.of(new OperationList(List.of(operations)));

@@ -67,7 +67,7 @@ class TransactionsTest extends TransactionScript {
   void theCoordinatorMayDieAfterAnyPacket(int coordinator) {
     boolean isComplete = false;
     for (int packets = 0; !isComplete; packets++) {
-      network = new RegisterNetwork(NODES, Rule.ALL);
+      startWith(Rule.ALL);
       long number = network.ask(coordinator, transfer(5));
       for (int i = 0; i < packets && !network.packets.isEmpty(); i++) {
         network.deliver(network.packets.removeFirst());

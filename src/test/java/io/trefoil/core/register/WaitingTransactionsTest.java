@@ -38,6 +38,7 @@ class WaitingTransactionsTest extends TransactionScript {
   /// The receipt answers the repeated request, but the record in that answer is the present one.
   @Test
   void aLateAnswerWithTheLockOfAnotherTransactionGrantsNothing() {
+    lockFirst();
     Held late = freezeAt(step(Lock.class, A), transfer(5).within(4_000), 3);
     late.packets().forEach(network::deliver);
     network.run(10, connect(OTHERS));
@@ -74,6 +75,7 @@ class WaitingTransactionsTest extends TransactionScript {
 
   @Test
   void aCoordinatorCanUseItsKeysAgainAfterAnUnknownOutcome() {
+    lockFirst();
     Held held = freezeAt(step(Commit.class, A), transfer(5).within(100), 3);
     held.packets().forEach(network::deliver);
     assertEquals(List.of("-5", "5"), balances(OTHERS));
@@ -104,6 +106,7 @@ class WaitingTransactionsTest extends TransactionScript {
 
   @Test
   void anAttemptWhoseClientsHaveLeftFreesItsLocks() {
+    lockFirst();
     holdB();
     long number = network.ask(3, transfer(5).within(500));
     network.run(400, connect(ALL));
@@ -117,6 +120,7 @@ class WaitingTransactionsTest extends TransactionScript {
 
   @Test
   void aTransactionThatTimesOutInTheQueueLetsThoseBehindItRun() {
+    lockFirst();
     holdB();
     network.ask(3, transaction(add(B, 1)).within(5_000));
     network.ask(3, transfer(5).within(100));
@@ -141,7 +145,9 @@ class WaitingTransactionsTest extends TransactionScript {
   /// Node 4 locks B, and keeps the lock because it cannot reach C. It stands for a long
   /// transaction, so it is not aborted as stalled.
   private void holdB() {
-    network = new RegisterNetwork(NODES, EnumSet.complementOf(EnumSet.of(Rule.ABORT_STALLED)));
+    startWith(EnumSet.complementOf(EnumSet.of(Rule.ABORT_STALLED)));
+    int version = network.version;
+    lockFirst();
     isLost =
         packet ->
             step(Lock.class, C).test(packet)
@@ -149,6 +155,7 @@ class WaitingTransactionsTest extends TransactionScript {
                     && ask.location().key().equals(C);
     network.ask(4, transaction(add(B, 1), add(C, 1)).within(5_000));
     network.run(10, connect(ALL));
+    network.version = version;
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.SnapshotId;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -34,6 +35,7 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Paused;
 import io.trefoil.core.snapshot.protocol.SnapshotTimes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +148,27 @@ class SnapshotMachineTest {
     assertEquals(
         Map.of("primary", "new", "released", "new", "created", "new", "checked", "old"),
         read(idOf(take())));
+  }
+
+  /// It has more keys than are looked up at once.
+  @RuleTest(Rule.SNAPSHOT_STAGED_LOCKS)
+  void aTransactionWhoseLocksAreAllStagedIsWhole(Set<Rule> rules) {
+    start(rules);
+    List<Key> keys = IntStream.range(0, 20).mapToObj(i -> new Key("k" + i)).toList();
+    keys.forEach(key -> stage(key, keys, false));
+
+    assertEquals(Collections.nCopies(20, "new"), List.copyOf(read(idOf(take())).values()));
+  }
+
+  @Test
+  void withALockMissingOnlyTheDecisionCommitsIt() {
+    List<Key> keys = List.of(new Key("b"), new Key("a"), new Key("missing"));
+    stage(keys.get(0), keys, false);
+    stage(keys.get(1), keys, false);
+    assertEquals(Map.of("a", "old", "b", "old"), read(idOf(take())));
+
+    stage(keys.get(0), keys, true);
+    assertEquals(Map.of("a", "new", "b", "new"), read(idOf(take())));
   }
 
   @Test
@@ -471,6 +494,16 @@ class SnapshotMachineTest {
   private void lock(LockId id, Record old, LockId primary) {
     var lock = new KeyLock(OWNER, id.version(), Optional.of(primary), List.of());
     put(id.key().text(), old.withLock(Optional.of(lock)), 1, 2, 3);
+  }
+
+  /// @param keys the primary first
+  private void stage(Key key, List<Key> keys, boolean isDecided) {
+    List<Key> others = key.equals(keys.getFirst()) ? keys.subList(1, keys.size()) : List.of();
+    var stage = new Stage(keys.getFirst(), 1, others, Optional.of(value("new")), List.of(), false);
+    KeyLock lock = KeyLock.staged(OWNER, version(), stage);
+    List<DecidedWrite> decision =
+        isDecided ? List.of(DecidedWrite.nothing(new LockId(key, lock.version()))) : List.of();
+    put(key.text(), value("old").withLock(Optional.of(lock.deciding(decision))), 1, 2, 3);
   }
 
   private void decide(LockId primary, List<DecidedWrite> writes, int... nodes) {

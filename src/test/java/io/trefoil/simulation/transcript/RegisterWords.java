@@ -55,6 +55,7 @@ record RegisterWords(Names names) {
       case RegisterMessage.TooFarAhead _ -> "TooFarAhead";
       case RegisterMessage.WrongEpoch m -> "WrongEpoch, here it is " + m.epoch();
       case RegisterMessage.Applied m -> applied(m);
+      case RegisterMessage.Vote m -> "Vote; " + applied(m.answer());
       case RegisterMessage.Delayed m -> "Delayed by " + m.waitMillis() + " ms";
       case RegisterMessage.Declined _ -> "Declined";
       case RegisterMessage.Inquire m -> m.mustYield() ? "Inquire, and yield" : "Inquire";

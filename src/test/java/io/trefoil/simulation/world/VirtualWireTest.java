@@ -11,12 +11,15 @@ import io.trefoil.core.membership.protocol.Claim;
 import io.trefoil.core.membership.protocol.MembershipMessage;
 import io.trefoil.core.membership.protocol.NodeMetadata;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.MemberState;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Message;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
+import io.trefoil.core.register.protocol.RegisterMessage.Vote;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.simulation.world.Host.Release;
 import java.util.ArrayList;
@@ -65,8 +68,20 @@ class VirtualWireTest {
     assertEquals(List.of(), violated);
   }
 
+  @Test
+  void aNewerFieldInAnOlderPacketIsLostAndBreaksTheRule() {
+    var answer = new Applied(1, Ballot.ZERO, 2, List.of(), Optional.empty());
+    Envelope said = envelope(ClusterVersion.OLDEST, new Message.OfRegister(new Vote(answer)));
+
+    assertEquals(Optional.empty(), wire.received(said, Release.EARLIER));
+    assertEquals(List.of(VirtualWire.ALLOWED), violated);
+  }
+
   private static Envelope decided(int version, ClusterMap map) {
-    var message = new Message.OfMap(new MapMessage.Decided(map, 1));
+    return envelope(version, new Message.OfMap(new MapMessage.Decided(map, 1)));
+  }
+
+  private static Envelope envelope(int version, Message message) {
     return new Envelope(
         version,
         3,

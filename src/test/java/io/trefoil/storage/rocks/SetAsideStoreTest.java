@@ -10,6 +10,7 @@ import io.trefoil.core.model.KeyLock;
 import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
@@ -25,6 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SetAsideStoreTest {
 
@@ -67,6 +70,26 @@ class SetAsideStoreTest {
     }
 
     assertEquals(record(2, 9).value(), read(folder.resolve("set-aside/1")).get(key).value());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStagedWriteCountsIfNoLockIsMissing(boolean isMissing) throws IOException {
+    Key key = FilledStore.key(1);
+    List<Key> others = isMissing ? List.of(FilledStore.key(2)) : List.of();
+    var stage = new Stage(key, 1, others, Optional.of(record(2, 9)), List.of(), false);
+    var lock = KeyLock.staged(new TransactionId(1, Samples.NODE, 1), record(1, 5).version(), stage);
+    try (var filled = new FilledStore(folder)) {
+      Record locked = record(1, 5).withLock(Optional.of(lock));
+      filled.commit(
+          new RegisterWrite.Changed(
+              1, key, Register.accepting(FilledStore.register(1, 5).accepted(), locked)));
+      filled.commit(new RegisterWrite.SetAside());
+    }
+
+    assertEquals(
+        (isMissing ? record(1, 5) : record(2, 9)).value(),
+        read(folder.resolve("set-aside/1")).get(key).value());
   }
 
   @Test

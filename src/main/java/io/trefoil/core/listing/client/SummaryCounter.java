@@ -5,7 +5,6 @@ import io.trefoil.core.listing.protocol.ListingMessage.Summaries;
 import io.trefoil.core.listing.protocol.ListingMessage.Summarize;
 import io.trefoil.core.listing.protocol.ListingMessage.Summary;
 import io.trefoil.core.listing.protocol.ListingTurn;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.CountRequest;
 import io.trefoil.core.operation.Outcome;

@@ -1,6 +1,5 @@
 package io.trefoil.core.map.consensus;
 
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.map.protocol.ClusterMap;
 import io.trefoil.core.map.protocol.GenesisSettings;
 import io.trefoil.core.map.protocol.MapBallot;
@@ -11,6 +10,7 @@ import io.trefoil.core.map.protocol.MapMessage.GenesisAccepted;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPrepare;
 import io.trefoil.core.map.protocol.MapMessage.GenesisPromised;
 import io.trefoil.core.model.Address;
+import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.RestoreState;
 import java.util.Comparator;

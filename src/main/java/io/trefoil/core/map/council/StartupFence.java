@@ -9,7 +9,6 @@ import io.trefoil.core.map.protocol.Liveness.Presence;
 import io.trefoil.core.map.protocol.MapMember;
 import io.trefoil.core.map.protocol.MapMessage.Outdated;
 import io.trefoil.core.map.protocol.MapPolicy;
-import io.trefoil.core.map.protocol.MapPolicy.MajorityLoss;
 import io.trefoil.core.map.protocol.MapWrite.Confirmed;
 import io.trefoil.core.map.protocol.NodeView;
 import io.trefoil.core.model.NodeId;
@@ -110,9 +109,7 @@ public final class StartupFence {
     this.barrier = barrier;
     this.leaseTime = policy.lease();
     this.aloneAfter =
-        rules.contains(Rule.REFUSE_OLD_DISKS)
-            ? policy.survivorTimer()
-            : Optional.of(Duration.ZERO);
+        rules.contains(Rule.REFUSE_OLD_DISKS) ? policy.survivorTimer() : Optional.of(Duration.ZERO);
   }
 
   public State state() {

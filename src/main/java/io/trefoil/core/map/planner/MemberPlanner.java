@@ -157,11 +157,7 @@ final class MemberPlanner {
   }
 
   private static String machine(MapMember member, PlannerInput input) {
-    return input
-        .reports()
-        .lastOf(member.id())
-        .map(Report::machine)
-        .orElse(member.machine());
+    return input.reports().lastOf(member.id()).map(Report::machine).orElse(member.machine());
   }
 
   private MemberStatus status(MapMember member, Members members, PlannerInput input) {

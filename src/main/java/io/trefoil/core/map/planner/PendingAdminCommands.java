@@ -8,7 +8,6 @@ import io.trefoil.core.map.protocol.MapMessage.Open;
 import io.trefoil.core.map.protocol.MapMessage.Replicate;
 import io.trefoil.core.model.MemberStatus;
 import io.trefoil.core.model.NodeId;
-import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.ring.ReplicaSet;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -44,8 +44,7 @@ public record MapPolicy(
   /// How long most voters of a partition must be dead before the rest goes on without an operator's
   /// command; empty if it never does.
   public Optional<Duration> survivorTimer() {
-    return Optional.of(survivorAfter)
-        .filter(_ -> onMajorityLoss == MajorityLoss.SURVIVOR);
+    return Optional.of(survivorAfter).filter(_ -> onMajorityLoss == MajorityLoss.SURVIVOR);
   }
 
   /// The same with another choice for partitions that lose their majority.

@@ -3,6 +3,8 @@ package io.trefoil.core.register.coordinator;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Event;
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
@@ -22,6 +24,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Declined;
 import io.trefoil.core.register.protocol.RegisterMessage.Delayed;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.core.register.protocol.RegisterMessage.Vote;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.register.quorum.Deadline;
@@ -33,6 +36,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 
 /// Sends this node's changes to their proposers, and retries until each change has a result or has
@@ -69,6 +74,7 @@ public final class Batcher {
   private final HybridClock clock;
   private final RoundTrips trips;
   private final Proposer own;
+  private final Set<Rule> rules;
   private final ProposerChoice choice;
   private final Map<Lane, Map<Key, KeyBatch>> byKey = new EnumMap<>(Lane.class);
   private final Map<Long, KeyBatch> byNumber = new LinkedHashMap<>();
@@ -81,7 +87,13 @@ public final class Batcher {
 
   /// @param own this node's proposer, which is called directly instead of by a message
   public Batcher(
-      NodeId self, ClusterDirectory directory, HybridClock clock, RoundTrips trips, Proposer own) {
+      NodeId self,
+      ClusterDirectory directory,
+      HybridClock clock,
+      RoundTrips trips,
+      Proposer own,
+      Set<Rule> rules) {
+    this.rules = rules;
     this.self = self;
     this.directory = directory;
     this.clock = clock;
@@ -134,7 +146,8 @@ public final class Batcher {
   private void chooseProposer(KeyBatch batch, RegisterTurn turn) {
     boolean staysHere =
         batch.proposers.isEmpty()
-            && batch.operations.getFirst().request.operation() instanceof TransactionStep.Abort
+            && batch.operations.getFirst().request.operation() instanceof TransactionStep step
+            && step.isOfResolver()
             && own.failureReason(batch.topic.key()).isPresent();
     batch.proposers.add(
         staysHere
@@ -233,6 +246,42 @@ public final class Batcher {
     }
     int foundBytes = applied.found().map(Record::valueBytes).orElse(0);
     end(batch, Math.max(foundBytes, ChangeResult.replyBytes(applied.results())), turn);
+  }
+
+  /// This node's replica votes for a ballot. If a batch waits for that ballot's proposer, the vote
+  /// also goes to [#voted]. It travels as a message, so that a snapshot's pause holds it back like
+  /// every vote.
+  public void voting(Key key, Ballot ballot, RegisterTurn turn) {
+    if (ballot.node().equals(self)) {
+      return;
+    }
+    for (Map<Key, KeyBatch> ofLane : byKey.values()) {
+      KeyBatch batch = ofLane.get(key);
+      if (batch != null && batch.proposers.contains(ballot.node())) {
+        var own = new Applied(batch.number, ballot, 1, List.of(), Optional.empty());
+        turn.send(directory.peer(self), new Vote(own));
+      }
+    }
+  }
+
+  /// Takes a proposer's early answer once this node has voted for the same ballot. Until then the
+  /// answer is on one disk only, and a round of the other two voters could replace it
+  /// ([Rule#COUNT_OWN_VOTE]).
+  public void voted(NodeId from, Vote vote, RegisterTurn turn) {
+    KeyBatch batch = byNumber.get(vote.answer().batch());
+    if (batch == null) {
+      return;
+    }
+    if (from.equals(self)) {
+      batch.ownVote = vote.answer().ballot();
+    } else if (from.equals(vote.answer().ballot().node())) {
+      batch.earlyAnswer = Optional.of(vote.answer());
+    }
+    batch
+        .earlyAnswer
+        .filter(
+            early -> early.ballot().equals(batch.ownVote) || !rules.contains(Rule.COUNT_OWN_VOTE))
+        .ifPresent(chosen -> applied(chosen.ballot().node(), chosen, turn));
   }
 
   /// The proposer could apply only a part of a batch, so the key is overloaded. Refuses the waiting

@@ -1,17 +1,20 @@
 package io.trefoil.core.register.coordinator;
 
 import io.trefoil.core.machine.Now;
+import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.HybridTimestamp;
 import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Request;
+import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import io.trefoil.core.register.quorum.RoundTrip;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /// The operations on one key that go to a proposer together, and the state of the attempts to
 /// deliver them. [Batcher] drives it. Times in nanoseconds are on the monotonic clock.
@@ -53,6 +56,12 @@ final class KeyBatch {
   /// Whether the current proposer has reported, since the batch was last sent, that it is working
   /// on the batch.
   boolean isDelayed;
+
+  /// The latest answer that a proposer has sent before its round was chosen.
+  Optional<Applied> earlyAnswer = Optional.empty();
+
+  /// The latest ballot of another node for which this node's replica has voted.
+  Ballot ownVote = Ballot.ZERO;
 
   /// When the batch was last sent.
   long sentNanos;

@@ -4,7 +4,6 @@ import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Ballot;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.InitialValue;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.IngestRequest;
@@ -77,9 +76,7 @@ public final class PageSender {
   /// Begins a page. The request gets exactly one reply.
   public void begin(long requestNumber, IngestRequest request, RegisterTurn turn) {
     Map<NodeId, List<InitialValue>> voters = new LinkedHashMap<>();
-    boolean isPossible =
-        directory.isClosed()
-            && clock.knowsTime(turn.now());
+    boolean isPossible = directory.isClosed() && clock.knowsTime(turn.now());
     for (int partition = 0; isPossible && partition < directory.partitions(); partition++) {
       ReplicaSet set = directory.replicaSet(partition).orElseThrow();
       isPossible = !set.isMoving() && set.absent().isEmpty();

@@ -16,6 +16,7 @@ import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.Stage;
 import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Computes the next state of a key from its current state, for one [PaxosRound]. It sends and
@@ -191,7 +193,19 @@ final class Evaluation {
               .filter(update -> space.fitsReply(update.replyBytes()))
               .map(update -> () -> update(update));
       case TransactionStep.Lock lock ->
-          mayLock() ? Optional.of(() -> lock(lock)) : Optional.empty();
+          mayLock()
+              ? Optional.of(
+                  () ->
+                      lock(
+                          version -> new KeyLock(lock.owner(), version, lock.primary(), List.of())))
+              : Optional.empty();
+      case TransactionStep.Offer offer ->
+          Optional.of(
+              () ->
+                  mayStage(offer)
+                      ? lock(version -> KeyLock.staged(offer.owner(), version, offer.stage()))
+                      : NOT_APPLIED);
+      case TransactionStep.Pin pin -> Optional.of(() -> pin(pin));
       case TransactionStep.Commit(var primary, var writes) ->
           Optional.of(
               () ->
@@ -199,7 +213,7 @@ final class Evaluation {
                       primary,
                       held -> record = record.withLock(Optional.of(held.deciding(writes)))));
       case TransactionStep.Release(var write) -> Optional.of(() -> release(write));
-      case TransactionStep.Abort(var primary) -> Optional.of(() -> abort(primary));
+      case TransactionStep.Abort(var lock) -> Optional.of(() -> abort(lock));
     };
   }
 
@@ -214,20 +228,54 @@ final class Evaluation {
     return record.lock().isEmpty() && !isBlocked() && postponed.isEmpty() && outcomes.hasRoom();
   }
 
-  private ChangeResult lock(TransactionStep.Lock request) {
+  /// The transaction must have run on exactly this record ([Rule#STAGE_ONLY_THE_GUESS]), and must
+  /// not have run before ([Rule#STAGE_NO_RETRY]).
+  private boolean mayStage(TransactionStep.Offer offer) {
+    boolean isGuessed =
+        record.version().equals(offer.guessed()) && record.value().isPresent() == offer.hasValue();
+    boolean isRetry = offer.stage().outcomes().stream().anyMatch(outcomes::covers);
+    return mayLock()
+        && !receipts.isBarred(offer.owner(), offer.stage().untilMillis())
+        && (isGuessed || !context.rules().contains(Rule.STAGE_ONLY_THE_GUESS))
+        && !(isRetry && context.rules().contains(Rule.STAGE_NO_RETRY));
+  }
+
+  /// @param ofVersion makes the lock that has this version
+  private ChangeResult lock(Function<Version, KeyLock> ofVersion) {
     Check.that(record.lock().isEmpty(), "a key has one lock at a time");
     Check.that(!record.mustExpireAt(wallMillis), "an expired value is not locked");
-    var lock = new KeyLock(request.owner(), nextVersion(record), request.primary(), List.of());
+    KeyLock lock = ofVersion.apply(nextVersion(record));
     ballot = ballot.withStep(ballot.step() + KeyLock.RESERVED_VERSIONS);
     record = record.withLock(Optional.of(lock));
     return new ChangeResult.Written(lock.version(), Optional.empty());
   }
 
-  private ChangeResult abort(LockId primary) {
-    boolean isCommitted = !record.decisionOf(primary.version()).isEmpty();
-    return isCommitted && context.rules().contains(Rule.KEEP_DECISIONS)
+  /// From now on the lock stays until its transaction is decided ([Rule#PIN_STAGED_LOCKS]), or it
+  /// never comes ([Rule#BAR_MISSING_LOCKS]). The primary lock needs no pin, because the decision
+  /// fails without it.
+  private ChangeResult pin(TransactionStep.Pin pin) {
+    KeyLock lock = record.lock().filter(held -> held.owner().equals(pin.owner())).orElse(null);
+    if (lock == null || lock.stage().isEmpty()) {
+      if (context.rules().contains(Rule.BAR_MISSING_LOCKS)) {
+        receipts.bar(pin.owner(), pin.untilMillis());
+      }
+      return NOT_APPLIED;
+    }
+    Stage stage = lock.stage().get();
+    if (!stage.primary().equals(pin.key()) && context.rules().contains(Rule.PIN_STAGED_LOCKS)) {
+      record =
+          record.withLock(
+              Optional.of(KeyLock.staged(lock.owner(), lock.version(), stage.pinned())));
+    }
+    return new ChangeResult.Written(lock.version(), Optional.empty());
+  }
+
+  private ChangeResult abort(LockId lock) {
+    boolean isCommitted = !record.decisionOf(lock.version()).isEmpty();
+    boolean isPinned = record.lock().flatMap(KeyLock::stage).filter(Stage::isPinned).isPresent();
+    return isPinned || isCommitted && context.rules().contains(Rule.KEEP_DECISIONS)
         ? NOT_APPLIED
-        : release(DecidedWrite.nothing(primary));
+        : release(DecidedWrite.nothing(lock));
   }
 
   private ChangeResult release(DecidedWrite write) {

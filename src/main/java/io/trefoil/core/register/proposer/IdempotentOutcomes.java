@@ -84,6 +84,13 @@ final class IdempotentOutcomes {
     return Optional.ofNullable(recent.getOrDefault(idempotency, recalled.get(idempotency)));
   }
 
+  /// Whether the request of this outcome was seen before, or a later one of its session.
+  boolean covers(StoredOutcome next) {
+    return find(next.idempotency())
+        .filter(known -> known.sequence() >= next.sequence())
+        .isPresent();
+  }
+
   /// Stores the outcome of a transaction.
   void remember(StoredOutcome outcome) {
     recent.put(outcome.idempotency(), retention.renewed(outcome, now));

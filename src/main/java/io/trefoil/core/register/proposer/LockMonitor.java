@@ -9,12 +9,13 @@ import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /// Watches the locks that this node's proposer has seen, so that none stays for ever.
@@ -50,7 +51,7 @@ public final class LockMonitor {
 
   private static final class Watched {
     final LockId id;
-    final LockId primary;
+    final KeyLock lock;
     final TransactionId owner;
     int silentTicks;
     boolean isAwaited;
@@ -58,7 +59,7 @@ public final class LockMonitor {
 
     Watched(Key key, KeyLock lock) {
       this.id = new LockId(key, lock.version());
-      this.primary = lock.primaryOf(key);
+      this.lock = lock.withoutContent();
       this.owner = lock.owner();
     }
   }
@@ -99,9 +100,9 @@ public final class LockMonitor {
 
   /// Handles [RegisterAlarm.InquiriesDue].
   ///
-  /// @return the abandoned locks by their primary lock. They are no longer watched
-  public Map<LockId, List<LockId>> tick(RegisterTurn turn) {
-    Map<LockId, List<LockId>> abandoned = new LinkedHashMap<>();
+  /// @return the abandoned locks of each transaction, by their keys. They are no longer watched
+  public Collection<SequencedMap<Key, KeyLock>> tick(RegisterTurn turn) {
+    Map<TransactionId, SequencedMap<Key, KeyLock>> abandoned = new LinkedHashMap<>();
     Map<TransactionId, Optional<RegisterMessage.Heartbeat>> asked = new LinkedHashMap<>();
     for (Watched lock : List.copyOf(watched.values())) {
       var answer = answers.getOrDefault(lock.owner, Optional.empty());
@@ -114,7 +115,9 @@ public final class LockMonitor {
       if (!isRunning.orElseGet(() -> mayBeRunning(lock, turn)) || isStalled(lock)) {
         watched.remove(lock.id.key());
         givenUp.addLast(lock.owner);
-        abandoned.computeIfAbsent(lock.primary, _ -> new ArrayList<>()).add(lock.id);
+        abandoned
+            .computeIfAbsent(lock.owner, _ -> new LinkedHashMap<>())
+            .put(lock.id.key(), lock.lock);
       } else if (!isNew) {
         asked.put(lock.owner, Optional.empty());
       }
@@ -126,7 +129,7 @@ public final class LockMonitor {
     asked.keySet().forEach(owner -> inquire(owner, false, turn));
     isTicking = false;
     tickSoon(turn);
-    return abandoned;
+    return abandoned.values();
   }
 
   /// The limit follows the speed of the key's quorum as this node sees it. So it grows if all nodes

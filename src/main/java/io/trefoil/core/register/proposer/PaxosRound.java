@@ -11,7 +11,6 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.KeyLocation;
 import io.trefoil.core.register.protocol.Proposal;
-import io.trefoil.core.register.protocol.RegisterMessage.Accept;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Prepare;
 import io.trefoil.core.register.protocol.RegisterMessage.Recall;
@@ -259,6 +258,7 @@ final class PaxosRound {
     term.proposed(next.ballot());
     var listener =
         new Acceptance.Listener(
+            new EarlyAnswers(context, work, evaluation),
             (acceptance, later) -> ended.accept(new Result.Chosen(evaluation, acceptance), later),
             this::failed);
     Acceptance.Mode mode = modeFor(next.record());

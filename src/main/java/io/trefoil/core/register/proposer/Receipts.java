@@ -9,6 +9,7 @@ import io.trefoil.core.model.Lane;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.OperationKind;
 import io.trefoil.core.model.Receipt;
+import io.trefoil.core.model.TransactionId;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -70,12 +71,41 @@ final class Receipts {
 
   /// The receipt of the submission's coordinator. It may be for an earlier or a later batch.
   Optional<Receipt> lastOf(Submission submission) {
+    return find(submission.coordinator().id(), submission.batch().lane());
+  }
+
+  private Optional<Receipt> find(NodeId coordinator, Lane lane) {
     for (Receipt receipt : receipts) {
-      if (receipt.isFrom(submission.coordinator().id(), submission.batch().lane())) {
+      if (receipt.isFrom(coordinator, lane)) {
         return Optional.of(receipt);
       }
     }
     return Optional.empty();
+  }
+
+  /// Keeps an attempt from ever staging a lock here. A coordinator runs one attempt on a key at a
+  /// time, so one bar stands for all its earlier attempts too, and lasts as long as theirs.
+  ///
+  /// @param untilMillis as in the attempt's offers. From then on, the horizon refuses them
+  void bar(TransactionId attempt, long untilMillis) {
+    Optional<Receipt> last = find(attempt.coordinator(), Lane.BAR);
+    last.ifPresent(receipts::remove);
+    receipts.add(
+        new Receipt(
+            attempt.coordinator(),
+            Lane.BAR,
+            Math.max(attempt.attempt(), last.map(Receipt::batch).orElse(0L)),
+            Math.max(untilMillis, last.map(Receipt::untilMillis).orElse(0L)),
+            List.of(),
+            List.of()));
+  }
+
+  /// Whether an attempt has a [#bar], or may have had one that was dropped ([Rule#BAR_BY_HORIZON]).
+  boolean isBarred(TransactionId attempt, long untilMillis) {
+    return untilMillis <= horizonMillis && rules.contains(Rule.BAR_BY_HORIZON)
+        || find(attempt.coordinator(), Lane.BAR)
+            .filter(bar -> bar.batch() >= attempt.attempt())
+            .isPresent();
   }
 
   /// Drops the large replies that a coordinator got before this batch. The receipt itself stays.

@@ -4,6 +4,7 @@ import io.trefoil.core.model.DedupState;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredOutcome;
+import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.TransactionStep;
 import io.trefoil.core.register.quorum.RoundTrip;
@@ -72,9 +73,12 @@ record RoundWork(
         .flatMap(each -> each.batch().changes().stream())
         .flatMap(
             change ->
-                change.operation() instanceof TransactionStep.Lock lock
-                    ? lock.idempotencies().stream()
-                    : Stream.of(change.idempotency()))
+                switch (change.operation()) {
+                  case TransactionStep.Lock lock -> lock.idempotencies().stream();
+                  case TransactionStep.Offer offer ->
+                      offer.stage().outcomes().stream().map(StoredOutcome::idempotency);
+                  case Operation _ -> Stream.of(change.idempotency());
+                })
         .filter(idempotency -> idempotency != 0 && !known.contains(idempotency))
         .toList();
   }

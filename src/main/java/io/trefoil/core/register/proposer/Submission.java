@@ -21,12 +21,12 @@ public record Submission(Peer coordinator, Submit batch, Deadline deadline, Gate
   static final int BYTES = 1_000;
 
   /// The order in a round: by [Lane], and among requests for the lock, the oldest transaction
-  /// first.
+  /// first. Offers come last, because they have not waited.
   static final Comparator<Submission> ORDER =
       Comparator.comparing((Submission each) -> each.batch.lane())
           .thenComparing(
               each -> each.lockRequest().map(TransactionStep.Lock::owner).orElse(null),
-              Comparator.nullsFirst(Comparator.naturalOrder()));
+              Comparator.nullsLast(Comparator.naturalOrder()));
 
   /// Where batches come from one at a time.
   record Sender(NodeId coordinator, Lane lane) {}

@@ -60,6 +60,12 @@ public interface ClusterDirectory {
   /// values.
   boolean isFull(NodeId node);
 
+  /// The shortest recent round trip within which this node reaches a majority of the members, in
+  /// whole milliseconds.
+  default int distanceMillis() {
+    return 0;
+  }
+
   /// Whether a node has announced through the membership protocol that it is starting or far away.
   default boolean isDeprioritized(NodeId node) {
     return false;

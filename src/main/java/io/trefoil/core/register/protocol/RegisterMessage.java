@@ -184,6 +184,18 @@ public sealed interface RegisterMessage {
     }
   }
 
+  /// Tells a coordinator that the sender's replica has accepted a state that includes its batch.
+  /// Where any two voters are a quorum, the votes of the proposer and of the coordinator itself
+  /// show that the state is chosen, one round trip before [Applied] can arrive.
+  ///
+  /// @param answer what the proposer will answer then. The coordinator's own vote has only the
+  ///   batch and the ballot
+  record Vote(Applied answer) implements RegisterMessage {
+
+    /// The cluster version from which it is sent.
+    public static final int VERSION = 15;
+  }
+
   /// Answers [Submit] when the proposer does not apply the batch.
   ///
   /// @param batch the number of the batch

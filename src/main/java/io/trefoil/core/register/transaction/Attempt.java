@@ -19,7 +19,6 @@ import io.trefoil.core.register.coordinator.Withdrawal;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
-import io.trefoil.core.register.quorum.RoundTrips;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,13 +45,7 @@ import java.util.function.Predicate;
 ///
 /// Source: Peng and Dabek, Large-scale Incremental Processing Using Distributed Transactions and
 /// Notifications (Percolator), 2010.
-final class Attempt {
-  /// The least time for the commit of an optional transaction. Others may wait for its locks.
-  private static final long MIN_COMMIT_NANOS = 300_000_000;
-
-  /// On slow or distant nodes, that commit may take so many timeouts for a round trip.
-  private static final int TIMEOUTS_PER_COMMIT = 4;
-
+final class Attempt implements RunningAttempt {
   private final TransactionSteps steps;
   private final TransactionId id;
   private final TransactionGroup group;
@@ -108,29 +101,13 @@ final class Attempt {
     this.trace = group.members.getFirst().operation.topic.client();
   }
 
-  void begin(RegisterTurn turn) {
+  @Override
+  public void begin(RegisterTurn turn) {
     advanced(turn);
-    Key first = primaryKey();
+    Key first = steps.primaryKey(group);
     List<Key> rest = group.keys.stream().filter(key -> !key.equals(first)).toList();
     var others = new FanOut<>(rest, () -> isLocking, this::lock, this::decide).within(steps.memory);
     lock(first, others::run, turn);
-  }
-
-  /// An optional transaction prefers a key that another node proposes. If this node's streams are
-  /// blocked, a large commit then reaches no replica. In the own replica, it would hold up all
-  /// rounds of this node on that key.
-  private Key primaryKey() {
-    RoundTrips trips = steps.context.trips();
-    return group.keys.stream()
-        .filter(
-            key ->
-                !group.isOptional() || !trips.live().isFirstChoice(trips.voters(partitionOf(key))))
-        .findFirst()
-        .orElse(group.keys.first());
-  }
-
-  private int partitionOf(Key key) {
-    return steps.context.directory().partitionOf(key);
   }
 
   private void lock(Key key, Consumer<RegisterTurn> done, RegisterTurn turn) {
@@ -288,11 +265,8 @@ final class Attempt {
   private Withdrawal withdrawal(Deadline deadline, RegisterTurn turn) {
     Key key = locks.getFirst().key();
     Version noLock = decision.records().get(key).lock().orElseThrow().versionAfter(Version.NONE);
-    long tripsNanos =
-        TIMEOUTS_PER_COMMIT * steps.context.trips().quorumTimeoutNanos(partitionOf(key));
-    long waitNanos = Math.max(MIN_COMMIT_NANOS, tripsNanos) + transferNanos;
     return new Withdrawal(
-        turn.nanos() + Math.min(waitNanos, deadline.leftNanos(turn.now()) / 2),
+        turn.nanos() + steps.patienceNanos(List.of(key), transferNanos, deadline, turn),
         new TransactionStep.Release(DecidedWrite.nothing(new LockId(key, noLock))));
   }
 
@@ -351,7 +325,7 @@ final class Attempt {
 
   /// Frees all locks, including those that are granted later. Does nothing once the commit has
   /// begun, because the attempt then waits for nobody.
-  void giveUp(RegisterTurn turn) {
+  private void giveUp(RegisterTurn turn) {
     if (isLocking) {
       isLocking = false;
       decision.aborted();
@@ -386,7 +360,8 @@ final class Attempt {
 
   /// For how long no step has ended. Waiting for another transaction, for the slow lane, or for the
   /// transfer of large values does not count.
-  long stalledMillis(RegisterTurn turn) {
+  @Override
+  public long stalledMillis(RegisterTurn turn) {
     long since = isLocking && lockRequests.isEmpty() ? turn.nanos() : advancedNanos + transferNanos;
     for (TransactionSteps.Step step : lockRequests) {
       since = Math.max(since, step.excusedUntilNanos());
@@ -394,14 +369,21 @@ final class Attempt {
     return Math.max(0, turn.nanos() - since) / 1_000_000;
   }
 
-  /// Whether it waits for another transaction, and holds no large values meanwhile.
-  boolean isHeldUp() {
+  @Override
+  public boolean isHeldUp() {
     return AdaptiveLimit.weightOf(decision.readBytes()) == 1
         && lockRequests.stream().anyMatch(TransactionSteps.Step::isHeldUp);
   }
 
+  @Override
+  public void inquired(boolean mustYield, RegisterTurn turn) {
+    if (mustYield || isHopeless()) {
+      giveUp(turn);
+    }
+  }
+
   /// Whether it collects locks in vain: all clients have timed out, or a key has lost its quorum.
-  boolean isHopeless() {
+  private boolean isHopeless() {
     return isLocking
         && (group.members.stream().allMatch(OpenTransaction::isAnswered)
             || steps.missingQuorum(group.keys).isPresent());

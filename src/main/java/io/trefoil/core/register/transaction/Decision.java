@@ -14,7 +14,6 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Workspace;
-import io.trefoil.core.register.proposer.Fingerprint;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
@@ -137,7 +136,7 @@ final class Decision {
     if (!run.result().isSuccess()) {
       run.workspace().written().clear();
     }
-    obstacle(run.workspace().written(), turn.now())
+    obstacle(context, records, run.workspace().written(), turn.now())
         .ifPresent(reason -> transaction.fail(reason, turn));
     long bytes = run.writtenBytes() + run.result().replyBytes();
     if (!transaction.isAnswered()
@@ -164,8 +163,9 @@ final class Decision {
     return result.isPresent();
   }
 
-  /// Why the cluster cannot take some writes now.
-  private Optional<Outcome.Reason> obstacle(Map<Key, Record> writes, Now now) {
+  /// Why the cluster cannot take some writes now, in place of these records.
+  static Optional<Outcome.Reason> obstacle(
+      ProposerContext context, Map<Key, Record> records, Map<Key, Record> writes, Now now) {
     RoundTrips trips = context.trips();
     for (Map.Entry<Key, Record> write : writes.entrySet()) {
       long expiry = write.getValue().expiresAtMillis();
@@ -194,16 +194,13 @@ final class Decision {
     records.putAll(workspace.written());
     written.addAll(workspace.written().keySet());
     transaction.operation.mayBeApplied = !workspace.written().isEmpty();
-    if (transaction.idempotency() != 0) {
-      var outcome =
-          new StoredOutcome(
-              transaction.idempotency(),
-              transaction.operation.request.sequence(),
-              Fingerprint.of(transaction.operation.request),
-              context.retention().endMillis(workspace.wallMillis()),
-              result);
-      remembered.computeIfAbsent(transaction.function.key(), _ -> new ArrayList<>()).add(outcome);
-    }
+    transaction
+        .outcome(result, context.retention().endMillis(workspace.wallMillis()))
+        .ifPresent(
+            outcome ->
+                remembered
+                    .computeIfAbsent(transaction.function.key(), _ -> new ArrayList<>())
+                    .add(outcome));
   }
 
   /// Until when the commit may begin: the first deadline of its transactions. Empty if it has none.

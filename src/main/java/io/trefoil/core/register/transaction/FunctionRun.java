@@ -62,7 +62,7 @@ final class FunctionRun implements SlowLane.Waiter {
     var workspace =
         new Workspace(
             records, wallMillis, place.mayRunLong() ? Long.MAX_VALUE : SlowLane.QUICK_WORK);
-    ChangeResult result = run(workspace, turn);
+    ChangeResult result = run(transaction, workspace, turn);
     if (workspace.work() > workspace.maxWork() && hasClients(turn.now())) {
       place.join(true, turn);
       return;
@@ -73,7 +73,8 @@ final class FunctionRun implements SlowLane.Waiter {
     steps.later(later -> then.accept(new Result(workspace, fits ? result : TOO_LARGE), later));
   }
 
-  private ChangeResult run(Workspace workspace, RegisterTurn turn) {
+  /// The function's result. A defect in it fails only this transaction.
+  static ChangeResult run(OpenTransaction transaction, Workspace workspace, RegisterTurn turn) {
     try {
       return transaction.function.run(workspace);
     } catch (RuntimeException | StackOverflowError | LinkageError defect) {

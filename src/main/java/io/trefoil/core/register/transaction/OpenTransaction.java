@@ -1,11 +1,16 @@
 package io.trefoil.core.register.transaction;
 
+import io.trefoil.core.model.ChangeResult;
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.operation.Operation;
 import io.trefoil.core.operation.Outcome;
+import io.trefoil.core.operation.Request;
 import io.trefoil.core.register.coordinator.OpenOperation;
+import io.trefoil.core.register.proposer.Fingerprint;
 import io.trefoil.core.register.protocol.RegisterAlarm;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -73,6 +78,16 @@ final class OpenTransaction {
   /// The hash of its Idempotency-Key; 0 if it has none, or needs none because it only reads.
   long idempotency() {
     return function.mayWrite() ? operation.request.idempotency() : 0;
+  }
+
+  /// What its first key must keep for a retry; empty without an Idempotency-Key.
+  Optional<StoredOutcome> outcome(ChangeResult result, long untilMillis) {
+    Request request = operation.request;
+    return idempotency() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new StoredOutcome(
+                idempotency(), request.sequence(), Fingerprint.of(request), untilMillis, result));
   }
 
   boolean isAnswered() {

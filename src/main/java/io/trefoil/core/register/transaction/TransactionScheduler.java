@@ -19,13 +19,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Runs the transactions of this node's clients (docs/internals/transactions.md).
 ///
 /// Each key belongs to at most one [Attempt] of this node. Transactions that need such a key wait
 /// here, without any lock, and then run together as a [TransactionGroup]. No group overtakes an
 /// older one with which it shares a key. A transaction that only reads first tries a
-/// [ConsistentRead].
+/// [ConsistentRead], and a small one whose keys are free a [StagedAttempt].
 public final class TransactionScheduler {
   /// While this many transactions wait, further ones that would have to wait are refused.
   private static final int MAX_WAITING = 1_024;
@@ -37,7 +38,7 @@ public final class TransactionScheduler {
   private final Map<Long, OpenTransaction> open = new LinkedHashMap<>();
 
   private final SortedMap<Long, OpenTransaction> waiting = new TreeMap<>();
-  private final Map<TransactionId, Attempt> attempts = new LinkedHashMap<>();
+  private final Map<TransactionId, RunningAttempt> attempts = new LinkedHashMap<>();
 
   /// The keys of the attempts.
   private final Set<Key> taken = new LinkedHashSet<>();
@@ -85,7 +86,7 @@ public final class TransactionScheduler {
       return;
     }
     if (areFree(transaction.keys())) {
-      start(new TransactionGroup(transaction), turn);
+      start(new TransactionGroup(transaction), StagedAttempt.suits(steps, transaction, turn), turn);
     } else if (waiting.size() < MAX_WAITING) {
       queue(transaction);
     } else {
@@ -111,12 +112,15 @@ public final class TransactionScheduler {
     transaction.operation.setAsideWhile(() -> true);
   }
 
-  private void start(TransactionGroup group, RegisterTurn turn) {
+  private void start(TransactionGroup group, boolean isStaged, RegisterTurn turn) {
     var id =
         new TransactionId(
             group.members.getFirst().sinceMillis, context.self(), context.clock().number());
-    var attempt =
-        new Attempt(steps, id, group, more -> claim(group, more), later -> ended(id, group, later));
+    Consumer<RegisterTurn> ended = later -> ended(id, group, later);
+    RunningAttempt attempt =
+        isStaged
+            ? new StagedAttempt(steps, id, group, ended)
+            : new Attempt(steps, id, group, more -> claim(group, more), ended);
     Check.that(Collections.disjoint(taken, group.keys), "a key belongs to one attempt of a node");
     attempts.put(id, attempt);
     taken.addAll(group.keys);
@@ -162,7 +166,7 @@ public final class TransactionScheduler {
     wanted = new LinkedHashSet<>();
     for (TransactionGroup group : TransactionGroup.of(waiting.values())) {
       if (areFree(group.keys)) {
-        start(group, turn);
+        start(group, false, turn);
       } else {
         wanted.addAll(group.keys);
       }
@@ -187,7 +191,7 @@ public final class TransactionScheduler {
 
   /// Answers a proposer that watches a lock of this node.
   public void inquired(Peer from, RegisterMessage.Inquire inquiry, RegisterTurn turn) {
-    Attempt attempt = attempts.get(inquiry.transaction());
+    RunningAttempt attempt = attempts.get(inquiry.transaction());
     if (!inquiry.mustYield()) {
       turn.send(
           from,
@@ -196,8 +200,8 @@ public final class TransactionScheduler {
               attempt != null,
               attempt == null ? 0 : attempt.stalledMillis(turn)));
     }
-    if (attempt != null && (inquiry.mustYield() || attempt.isHopeless())) {
-      attempt.giveUp(turn);
+    if (attempt != null) {
+      attempt.inquired(inquiry.mustYield(), turn);
     }
   }
 }

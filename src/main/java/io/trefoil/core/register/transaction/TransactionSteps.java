@@ -22,6 +22,7 @@ import io.trefoil.core.register.protocol.RegisterMessage;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.quorum.Deadline;
 import io.trefoil.core.register.quorum.RoundTrip;
+import io.trefoil.core.register.quorum.RoundTrips;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,13 +36,19 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// Sends the steps of transactions to their keys, for an [Attempt] or the [LockResolver].
+/// Sends the steps of transactions to their keys, for an attempt or the [LockResolver].
 ///
 /// Results are delivered by [#proceed], at the end of an input. So a transaction never continues
 /// while it, or another part of the protocol, is in the middle of its work.
 public final class TransactionSteps {
   /// The time for a step that no client waits for. A slow cluster must still be able to finish it.
   private static final long TIMEOUT_MILLIS = Source.EXTENSION * Request.DEFAULT_TIMEOUT_MILLIS;
+
+  /// The least time for which a step is awaited while others may wait for its transaction's locks.
+  private static final long MIN_PATIENCE_NANOS = 300_000_000;
+
+  /// On slow or distant nodes, such a step may take so many timeouts for a round trip.
+  private static final int TIMEOUTS_PER_STEP = 4;
 
   final ProposerContext context;
   final SlowLane slowLane;
@@ -225,6 +232,34 @@ public final class TransactionSteps {
                 next);
     new FanOut<>(writes, () -> true, task, later -> ended.accept(failures.isEmpty(), later))
         .run(turn);
+  }
+
+  /// The key of a group's primary lock. An optional transaction prefers a key that another node
+  /// proposes. If this node's streams are blocked, a large step then reaches no replica. In the own
+  /// replica, it would hold up all rounds of this node on that key.
+  Key primaryKey(TransactionGroup group) {
+    RoundTrips trips = context.trips();
+    return group.keys.stream()
+        .filter(
+            key ->
+                !group.isOptional()
+                    || !trips
+                        .live()
+                        .isFirstChoice(trips.voters(context.directory().partitionOf(key))))
+        .findFirst()
+        .orElse(group.keys.first());
+  }
+
+  /// How long to wait for steps on these keys before giving them up. That leaves half of the
+  /// client's time for finding out whether they were applied.
+  long patienceNanos(
+      Collection<Key> keys, long transferNanos, Deadline deadline, RegisterTurn turn) {
+    long nanos = MIN_PATIENCE_NANOS;
+    for (Key key : keys) {
+      int partition = context.directory().partitionOf(key);
+      nanos = Math.max(nanos, TIMEOUTS_PER_STEP * context.trips().quorumTimeoutNanos(partition));
+    }
+    return Math.min(nanos + transferNanos, deadline.leftNanos(turn.now()) / 2);
   }
 
   /// The failure reason for the first of some keys whose live voters are no quorum.

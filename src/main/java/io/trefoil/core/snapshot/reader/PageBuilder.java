@@ -2,11 +2,8 @@ package io.trefoil.core.snapshot.reader;
 
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Check;
-import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.HiddenKeys;
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.KeyLock;
-import io.trefoil.core.model.LockId;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.SnapshotId;
@@ -17,14 +14,14 @@ import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.snapshot.reader.PartLookup.Merged;
 import io.trefoil.core.snapshot.reader.PartLookup.Range;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Builds one page of a snapshot from a series of lookups. It goes through the partitions in their
-/// order, and looks up the primary of each locked key. The page can end after any key.
+/// order, and resolves each [LockedKey]. The page can end after any key.
 final class PageBuilder {
 
   /// The approximate size of a page. Its last value may exceed that.
@@ -37,6 +34,7 @@ final class PageBuilder {
   final long beganNanos;
 
   private final ClusterDirectory directory;
+  private final LockedKey.Verdicts verdicts;
   private final Set<Rule> rules;
   private final SnapshotRequest.Read request;
   private final SequencedMap<Key, Record> values = new LinkedHashMap<>();
@@ -48,12 +46,17 @@ final class PageBuilder {
   /// The first records of [#rest], if they have been fetched.
   private Optional<Merged> fetched = Optional.empty();
 
+  /// The first of them, while its lock is being looked up.
+  private Optional<LockedKey> locked = Optional.empty();
+
   PageBuilder(
       long requestNumber,
       SnapshotRequest.Read request,
       long nanos,
       ClusterDirectory directory,
+      LockedKey.Verdicts verdicts,
       Set<Rule> rules) {
+    this.verdicts = verdicts;
     this.requestNumber = requestNumber;
     this.request = request;
     this.rest = request;
@@ -66,12 +69,12 @@ final class PageBuilder {
     return request.id();
   }
 
-  /// Adds the records that are at hand, and returns what must be looked up next; empty if the page
-  /// is complete.
-  Optional<Range> advance() {
+  /// Adds the records that are at hand, and returns what must be looked up next; nothing if the
+  /// page is complete. Call this again only when all of that is [#found].
+  List<Range> advance() {
     while (bytes < PAGE_BYTES && !isAtEnd()) {
       if (fetched.isEmpty()) {
-        return Optional.of(
+        return List.of(
             new Range(
                 rest.from(), rest.prefix(), rest.after(), Selection.InSnapshot.MAX_REGISTERS));
       }
@@ -80,15 +83,25 @@ final class PageBuilder {
         rest = fetched.get().end().map(rest::behind).orElseGet(rest::nextPartition);
         fetched = Optional.empty();
       } else if (first.getValue().lock().isPresent() && rules.contains(Rule.SNAPSHOT_DECISIONS)) {
-        // A key is the first of all keys that have it as their prefix.
-        Key primary = first.getValue().lock().get().primaryOf(first.getKey()).key();
-        return Optional.of(
-            new Range(directory.partitionOf(primary), primary.text(), Optional.empty(), 1));
+        LockedKey key =
+            locked.orElseGet(
+                () -> new LockedKey(id(), first.getKey(), first.getValue(), verdicts, rules));
+        List<Key> needed = key.needed();
+        locked = Optional.of(key).filter(_ -> !needed.isEmpty());
+        if (locked.isPresent()) {
+          return needed.stream().map(this::rangeOf).toList();
+        }
+        add(first.getKey(), key.result());
       } else {
         add(first.getKey(), first.getValue());
       }
     }
-    return Optional.empty();
+    return List.of();
+  }
+
+  /// A key is the first of all keys that have it as their prefix.
+  private Range rangeOf(Key key) {
+    return new Range(directory.partitionOf(key), key.text(), Optional.empty(), 1);
   }
 
   /// Null if all that was fetched is on the page.
@@ -99,25 +112,16 @@ final class PageBuilder {
         : Map.entry(first.getKey(), first.getValue().record().orElseThrow());
   }
 
-  /// Takes the result of the lookup that [#advance] has asked for.
-  void found(Merged result) {
-    if (fetched.isEmpty()) {
+  /// Takes the result of a lookup that [#advance] has asked for.
+  void found(Range range, Merged result) {
+    if (locked.isEmpty()) {
       fetched = Optional.of(result);
     } else {
-      Map.Entry<Key, Record> locked = firstFetched();
-      KeyLock lock = locked.getValue().lock().orElseThrow();
-      add(locked.getKey(), decided(locked.getKey(), lock, result).orElse(locked.getValue()));
+      var key = new Key(range.prefix());
+      locked
+          .get()
+          .found(key, Optional.ofNullable(result.records().get(key)).flatMap(Register::record));
     }
-  }
-
-  /// What the transaction of a lock writes to its key, if it has committed in the snapshot.
-  private static Optional<Record> decided(Key key, KeyLock lock, Merged primaries) {
-    LockId primary = lock.primaryOf(key);
-    return Stream.ofNullable(primaries.records().get(primary.key()))
-        .flatMap(register -> register.record().orElseThrow().decisionOf(primary.version()).stream())
-        .filter(write -> write.lock().equals(new LockId(key, lock.version())))
-        .findFirst()
-        .flatMap(DecidedWrite::record);
   }
 
   private void add(Key key, Record record) {

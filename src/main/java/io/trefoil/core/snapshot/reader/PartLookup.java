@@ -42,9 +42,9 @@ final class PartLookup {
 
   final long number;
   final PageBuilder page;
+  final Range range;
   int repeats;
 
-  private final Range range;
   private final NodeId self;
   private final Map<NodeId, Digest> digests = new LinkedHashMap<>();
 
@@ -75,8 +75,7 @@ final class PartLookup {
           new Selection.InSnapshot(
               part.number(), range.partition, range.prefix, range.after, range.most);
       if (!answers.containsKey(holder) && (!digests.containsKey(holder) || differs(holder))) {
-        boolean isForDigest =
-            !digests.containsKey(holder) && !holder.equals(senderOf(parts));
+        boolean isForDigest = !digests.containsKey(holder) && !holder.equals(senderOf(parts));
         questions.put(holder, new FetchRecords(number, selection, isForDigest));
       }
     }

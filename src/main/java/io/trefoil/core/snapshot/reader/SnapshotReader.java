@@ -3,7 +3,6 @@ package io.trefoil.core.snapshot.reader;
 import io.trefoil.core.machine.Backoff;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Check;
-import io.trefoil.core.model.ClusterVersion;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
@@ -13,13 +12,13 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Located;
 import io.trefoil.core.snapshot.protocol.SnapshotTurn;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// Reads pages of snapshots for the clients of this node. It keeps nothing between two pages, so a
-/// client may ask another node each time. Each page has one lookup under way.
+/// Reads pages of snapshots for the clients of this node. A page needs nothing from the one before,
+/// so a client may ask another node each time.
 public final class SnapshotReader {
 
   /// How many pages are built at once. Further requests are refused as overloaded.
@@ -36,6 +35,7 @@ public final class SnapshotReader {
   private final ClusterDirectory directory;
   private final Set<Rule> rules;
   private final Map<Long, PartLookup> lookups = new LinkedHashMap<>();
+  private final LockedKey.Verdicts verdicts = new LockedKey.Verdicts();
 
   public SnapshotReader(
       NodeId self, LongSupplier numbers, ClusterDirectory directory, Set<Rule> rules) {
@@ -47,21 +47,24 @@ public final class SnapshotReader {
 
   /// Begins a page. The request gets exactly one reply.
   public void read(long requestNumber, SnapshotRequest.Read request, SnapshotTurn turn) {
-    if (lookups.size() >= MAX_PAGES) {
+    if (lookups.values().stream().map(lookup -> lookup.page).distinct().count() >= MAX_PAGES) {
       turn.reply(requestNumber, new Outcome.NotDone(new Outcome.Reason.Overloaded()));
     } else {
-      advance(new PageBuilder(requestNumber, request, turn.nanos(), directory, rules), turn);
+      advance(
+          new PageBuilder(requestNumber, request, turn.nanos(), directory, verdicts, rules), turn);
     }
   }
 
   private void advance(PageBuilder page, SnapshotTurn turn) {
-    Optional<PartLookup.Range> needed = page.advance();
+    List<PartLookup.Range> needed = page.advance();
     if (needed.isEmpty() || page.hasProgress() && turn.nanos() - page.beganNanos >= PAGE_NANOS) {
       turn.reply(page.requestNumber, page.build());
     } else {
-      var lookup = new PartLookup(numbers.getAsLong(), page, needed.get(), self);
-      lookups.put(lookup.number, lookup);
-      ask(lookup, turn);
+      for (PartLookup.Range range : needed) {
+        var lookup = new PartLookup(numbers.getAsLong(), page, range, self);
+        lookups.put(lookup.number, lookup);
+        ask(lookup, turn);
+      }
     }
   }
 
@@ -98,8 +101,10 @@ public final class SnapshotReader {
     send(lookup.add(holder, answer), turn);
     if (lookup.questions().isEmpty()) {
       end(lookup, turn);
-      lookup.page.found(lookup.merge());
-      advance(lookup.page, turn);
+      lookup.page.found(lookup.range, lookup.merge());
+      if (lookupsOf(lookup.page).isEmpty()) {
+        advance(lookup.page, turn);
+      }
     }
   }
 
@@ -107,8 +112,7 @@ public final class SnapshotReader {
   public void gone(long number, SnapshotTurn turn) {
     PartLookup lookup = lookups.get(number);
     if (lookup != null) {
-      end(lookup, turn);
-      turn.reply(lookup.page.requestNumber, new Outcome.NoSnapshot());
+      fail(lookup.page, new Outcome.NoSnapshot(), turn);
     }
   }
 
@@ -127,9 +131,17 @@ public final class SnapshotReader {
         && !lookup.questions().keySet().stream().allMatch(directory::isReachable)) {
       gone(number, turn);
     } else {
-      end(lookup, turn);
-      turn.reply(lookup.page.requestNumber, new Outcome.NotDone(new Outcome.Reason.TimedOut()));
+      fail(lookup.page, new Outcome.NotDone(new Outcome.Reason.TimedOut()), turn);
     }
+  }
+
+  private void fail(PageBuilder page, Outcome outcome, SnapshotTurn turn) {
+    lookupsOf(page).forEach(lookup -> end(lookup, turn));
+    turn.reply(page.requestNumber, outcome);
+  }
+
+  private List<PartLookup> lookupsOf(PageBuilder page) {
+    return lookups.values().stream().filter(lookup -> lookup.page == page).toList();
   }
 
   private void end(PartLookup lookup, SnapshotTurn turn) {
