@@ -184,6 +184,9 @@ final class RegisterNetwork extends PulsedNetwork {
     /// Whether its disk fails to read single registers.
     boolean isUnreadable;
 
+    /// Whether no read of a single register ends.
+    boolean readsHang;
+
     HybridClock clock;
 
     private Site(int node) {
@@ -282,6 +285,9 @@ final class RegisterNetwork extends PulsedNetwork {
 
     @Override
     protected void perform(Effect<RegisterMessage, RegisterAlarm, RegisterWrite> effect) {
+      if (readsHang && effect instanceof Effect.Fetch) {
+        return;
+      }
       super.perform(effect);
       if (isWriting() && !diskHangs) {
         skip(syncMillis);

@@ -231,11 +231,31 @@ class StagedLocksTest extends TransactionScript {
         3);
     network.site(3).crash();
     isLost = about(B);
+    write(add(C, 1).within(1_000), OTHERS);
     network.run(20_000, connect(OTHERS));
 
     assertEquals(List.of(true, false), List.of(isLocked(A), isLocked(C)));
     isLost = _ -> false;
     assertEquals(TRANSFERRED, balances(OTHERS));
+  }
+
+  @Test
+  void oneMissingLockFreesTheOthersWithoutAKeyThatIsAway() {
+    freezeAt(step(Offer.class, C), transaction(add(A, -5), add(B, 5), add(C, 1)), 3);
+    network.site(3).crash();
+    isLost = about(B);
+
+    write(add(A, 1).within(1_000), OTHERS);
+
+    isLost = _ -> false;
+    assertEquals(List.of("1", ABSENT), balances(OTHERS));
+  }
+
+  @Test
+  void aStalledDiskOfTheCoordinatorCostsOnlyTheGuess() {
+    network.site(1).readsHang = true;
+
+    committed(ask(transfer(5), 1, 0, 2));
   }
 
   @Test

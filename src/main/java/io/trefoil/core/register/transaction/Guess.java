@@ -11,7 +11,6 @@ import io.trefoil.core.register.protocol.RegisterMessage.Read;
 import io.trefoil.core.register.protocol.RegisterTurn;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.core.register.quorum.RoundTrip;
-import io.trefoil.core.ring.ReplicaSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +48,13 @@ final class Guess {
   private void look(Key key, Consumer<RegisterTurn> done, RegisterTurn turn) {
     RoundTrip.Topic topic =
         steps.topic(key, transaction.operation.deadline(), transaction.operation.topic.client());
-    ReplicaSet voters = steps.context.trips().voters(topic.partition());
-    if (voters.contains(steps.context.self())) {
-      var location = new KeyLocation(key, topic.partition(), voters.epoch());
-      steps.context.replica().latest(location, (own, _) -> found(key, own.record(), done), turn);
-    } else {
-      new RemoteLook(topic, done).ask(turn);
-    }
+    long epoch = steps.context.trips().voters(topic.partition()).epoch();
+    steps
+        .context
+        .replica()
+        .atHand(new KeyLocation(key, topic.partition(), epoch), turn)
+        .ifPresentOrElse(
+            own -> found(key, own.record(), done), () -> new Look(topic, done).ask(turn));
   }
 
   private void found(Key key, Optional<Record> held, Consumer<RegisterTurn> done) {
@@ -68,11 +67,12 @@ final class Guess {
     steps.later(done);
   }
 
-  /// Asks one voter, once. If that is late or refuses, the locks are taken without a guess.
-  private final class RemoteLook extends RoundTrip {
+  /// Asks one voter, which may be this node, once. If that is late or refuses, the locks are taken
+  /// without a guess.
+  private final class Look extends RoundTrip {
     private final Consumer<RegisterTurn> done;
 
-    RemoteLook(Topic topic, Consumer<RegisterTurn> done) {
+    Look(Topic topic, Consumer<RegisterTurn> done) {
       super(steps.context.trips(), topic);
       this.done = done;
     }

@@ -56,7 +56,8 @@ final class StagedAttempt implements RunningAttempt {
     STAGED,
     /// An abort has been sent, and may have removed it.
     DOUBTFUL,
-    /// The abort was refused, because another node is resolving the transaction.
+    /// The abort has had no effect: the lock is pinned, decided or gone. A resolver aborts only if
+    /// some lock was never staged, or this attempt has removed one. So it still counts as staged.
     KEPT,
     FREED
   }
@@ -146,7 +147,9 @@ final class StagedAttempt implements RunningAttempt {
       return;
     }
     steps.memory.count(run.bytes());
-    transaction.operation.mayBeApplied = steps.context.rules().contains(Rule.DOUBT_SILENT_OFFERS);
+    if (steps.context.rules().contains(Rule.DOUBT_SILENT_OFFERS)) {
+      transaction.operation.mayBeApplied = true;
+    }
     advancedNanos = turn.nanos();
     patienceEndNanos = turn.nanos() + steps.patienceNanos(group.keys, 0, deadline, turn);
     var earlier =
@@ -174,7 +177,7 @@ final class StagedAttempt implements RunningAttempt {
   }
 
   /// An offer may be too large for a datagram, and never arrives if TCP is blocked. Its substitute
-  /// is small, and always refused, because every horizon bars it.
+  /// is small, and always refused, because its time of 0 is after no horizon.
   private Withdrawal withdrawal(Key key) {
     var nothing = new Stage(key, 0, List.of(), Optional.empty(), List.of(), false);
     return new Withdrawal(patienceEndNanos, new Offer(key, id, Version.NONE, true, nothing));

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/// Carries out a transaction whose locks have all been staged, for its [StagedAttempt] or the
-/// [LockResolver]. Several nodes may do so at once, because all send the same.
+/// Carries out a transaction whose locks have all been staged, for its [StagedAttempt] or a
+/// [StagedInquiry]. Several nodes may do so at once, because all send the same.
 ///
 /// The decision comes before any release. Otherwise a resolver would find a lock missing, and abort
 /// the rest. If a step fails, the remaining locks are found and resolved later.
@@ -26,8 +26,7 @@ final class StagedLocks {
   private final Consumer<RegisterTurn> advanced;
   private final LockId primary;
 
-  /// @param locks the primary lock, and then the others in its order. Only once it has a decision
-  ///   may some be left out
+  /// @param locks the primary lock, and then all others in its order
   /// @param advanced runs after each step
   StagedLocks(
       TransactionSteps steps, SequencedMap<Key, KeyLock> locks, Consumer<RegisterTurn> advanced) {
@@ -45,7 +44,7 @@ final class StagedLocks {
     return new Placeholders(index -> all.get(index).version());
   }
 
-  /// For the coordinator. If no other key is written, the release of the primary lock serves as the
+  /// Like [#decide], but if no other key is written, the release of the primary lock serves as the
   /// decision.
   void finish(Consumer<RegisterTurn> ended, RegisterTurn turn) {
     List<DecidedWrite> writes = writes(outcomes());
@@ -77,30 +76,16 @@ final class StagedLocks {
           if (commit.failure().isPresent()) {
             ended.accept(later);
           } else {
-            complete(commit.isDone() ? List.of(decision) : List.of(), true, ended, later);
+            steps.complete(
+                primary,
+                commit.isDone() ? writes(outcomes) : List.of(),
+                LockResolver.idsOf(locks),
+                advanced,
+                ended,
+                later);
           }
         },
         turn);
-  }
-
-  /// Releases the locks.
-  ///
-  /// @param decision that of the primary lock; empty if that lock is gone
-  /// @param areAllKnown false if a key may have a lock that is not among these. The decision must
-  ///   then stay
-  void complete(
-      List<DecidedWrite> decision,
-      boolean areAllKnown,
-      Consumer<RegisterTurn> ended,
-      RegisterTurn turn) {
-    List<DecidedWrite> writes =
-        decision.isEmpty() ? List.of() : writes(decision.getFirst().outcomes());
-    if (areAllKnown || decision.isEmpty()) {
-      steps.complete(primary, writes, LockResolver.idsOf(locks), advanced, ended, turn);
-    } else {
-      steps.release(
-          writes.subList(1, writes.size()), advanced, (_, end) -> ended.accept(end), turn);
-    }
   }
 
   private List<StoredOutcome> outcomes() {
