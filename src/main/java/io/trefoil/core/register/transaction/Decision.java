@@ -136,7 +136,7 @@ final class Decision {
     if (!run.result().isSuccess()) {
       run.workspace().written().clear();
     }
-    obstacle(context, records, run.workspace().written(), turn.now())
+    obstacle(run.workspace().written(), turn.now())
         .ifPresent(reason -> transaction.fail(reason, turn));
     long bytes = run.writtenBytes() + run.result().replyBytes();
     if (!transaction.isAnswered()
@@ -163,9 +163,8 @@ final class Decision {
     return result.isPresent();
   }
 
-  /// Why the cluster cannot take some writes now, in place of these records.
-  static Optional<Outcome.Reason> obstacle(
-      ProposerContext context, Map<Key, Record> records, Map<Key, Record> writes, Now now) {
+  /// Why the cluster cannot take some writes now.
+  private Optional<Outcome.Reason> obstacle(Map<Key, Record> writes, Now now) {
     RoundTrips trips = context.trips();
     for (Map.Entry<Key, Record> write : writes.entrySet()) {
       long expiry = write.getValue().expiresAtMillis();

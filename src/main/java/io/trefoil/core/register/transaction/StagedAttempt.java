@@ -118,12 +118,11 @@ final class StagedAttempt implements RunningAttempt {
   }
 
   /// Whether a transaction that need not wait for its keys should try this.
-  static boolean suits(TransactionSteps steps, OpenTransaction transaction, RegisterTurn turn) {
+  static boolean suits(TransactionSteps steps, OpenTransaction transaction) {
     return steps.context.directory().version() >= Stage.VERSION
         && transaction.function.mayWrite()
         && transaction.keys().size() <= StagedRun.MAX_KEYS
-        && transaction.function.bytes() <= StagedRun.MAX_BYTES
-        && !steps.context.trips().lacksTime(turn.now());
+        && transaction.function.bytes() <= StagedRun.MAX_BYTES;
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.trefoil.core.operation.Workspace;
 import io.trefoil.core.register.proposer.ProposerContext;
 import io.trefoil.core.register.proposer.SlowLane;
 import io.trefoil.core.register.protocol.RegisterTurn;
+import io.trefoil.core.register.quorum.RoundTrips;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +36,10 @@ record StagedRun(ChangeResult result, List<Offer> offers) {
   static final int MAX_BYTES = 64 << 10;
 
   /// Runs a transaction. The result is empty if it must take its locks first:
-  /// - It has failed, writes nothing, or meets a full disk. Only staged writes prove a guess right,
-  ///   so this answer could be wrong ([Rule#ANSWER_NO_GUESS]).
+  /// - It has failed, or writes nothing. Only staged writes prove a guess right, so this answer
+  ///   could be wrong ([Rule#ANSWER_NO_GUESS]).
+  /// - The time is unknown, or a key's quorum needs a full disk. That may store no lock, which
+  ///   would leave the outcome unknown.
   /// - One of its values may expire before the last lock is staged. The keys would then be judged
   ///   at different instants ([Rule#STAGE_NO_EXPIRING_VALUE]).
   /// - It needs further keys, much work or much memory.
@@ -49,6 +52,13 @@ record StagedRun(ChangeResult result, List<Offer> offers) {
       List<Key> keys,
       Map<Key, Record> guess,
       RegisterTurn turn) {
+    RoundTrips trips = context.trips();
+    if (trips.lacksTime(turn.now())
+        || keys.stream()
+            .map(key -> trips.voters(context.directory().partitionOf(key)))
+            .anyMatch(voters -> !trips.live().tooManyFull(voters).isEmpty())) {
+      return Optional.empty();
+    }
     long wallMillis = context.clock().wallMillis(turn.now());
     long untilMillis =
         wallMillis + transaction.operation.deadline().leftNanos(turn.now()) / 1_000_000;
@@ -64,7 +74,6 @@ record StagedRun(ChangeResult result, List<Offer> offers) {
     }
     if (!result.isSuccess()
         || workspace.written().isEmpty()
-        || Decision.obstacle(context, guess, workspace.written(), turn.now()).isPresent()
         || !workspace.missing().isEmpty()
         || workspace.work() > workspace.maxWork()) {
       return Optional.empty();

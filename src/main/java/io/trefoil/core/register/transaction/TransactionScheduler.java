@@ -86,7 +86,7 @@ public final class TransactionScheduler {
       return;
     }
     if (areFree(transaction.keys())) {
-      start(new TransactionGroup(transaction), StagedAttempt.suits(steps, transaction, turn), turn);
+      start(new TransactionGroup(transaction), StagedAttempt.suits(steps, transaction), turn);
     } else if (waiting.size() < MAX_WAITING) {
       queue(transaction);
     } else {
