@@ -275,7 +275,7 @@ class SharingTest extends StandIns {
     latencies.add(0, 1_000, now);
     IntStream.range(0, 500).forEach(_ -> latencies.add(6_000, 4_000, now));
     assertEquals(0.9, latencies.waitingShare(now), 0.01);
-    assertEquals(4_000, latencies.usual(now), 200);
+    assertEquals(4_000, (double) latencies.usual(now), 200);
 
     latencies.add(0, 10_000, now + Duration.ofSeconds(2).toNanos());
     assertEquals(0.9, latencies.waitingShare(now), 0.01, "one late call is no longer path");
