@@ -24,7 +24,8 @@ public final class ClusterVersion {
   public static final int OLDEST_RECEIVED = 12;
 
   /// The oldest version that this build uses, also without a map or with an older one. It marks its
-  /// packets and its data directory with at least this, so that all earlier releases refuse them.
+  /// packets and its data directory with at least this, so that releases which do not know this
+  /// version refuse them.
   public static final int OLDEST = 14;
 
   /// The newest version that this build understands.

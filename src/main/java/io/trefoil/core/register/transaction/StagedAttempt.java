@@ -176,7 +176,7 @@ final class StagedAttempt implements RunningAttempt {
   }
 
   /// An offer may be too large for a datagram, and never arrives if TCP is blocked. Its substitute
-  /// is small, and always refused, because its time of 0 is after no horizon.
+  /// is small, and always refused, because an `untilMillis` of 0 counts as barred.
   private Withdrawal withdrawal(Key key) {
     var nothing = new Stage(key, 0, List.of(), Optional.empty(), List.of(), false);
     return new Withdrawal(patienceEndNanos, new Offer(key, id, Version.NONE, true, nothing));
