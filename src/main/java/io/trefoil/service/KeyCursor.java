@@ -6,6 +6,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
@@ -30,7 +31,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Reads a listing part by part, so that a long listing is never in memory as a whole.
 ///
@@ -165,12 +165,45 @@ public final class KeyCursor implements AutoCloseable {
   /// Counts the keys and folders. The query's timeout applies to each page, so a count goes on for
   /// as long as it makes progress and its client waits.
   public Uni<KeyCount> count() {
+    boolean isFlat =
+        level.delimiter().isEmpty()
+            && !level.range().isReverse()
+            && query.limit() == Integer.MAX_VALUE;
+    return isFlat
+        ? count(CountedKeys.in(level.range().remaining(level.prefix(), after)))
+        : atRate(this::countInOrder);
+  }
+
+  /// Counts the keys outside `trefoil/`. The query must be for all keys.
+  public Uni<KeyCount> countPlain() {
+    return count(CountedKeys.PLAIN);
+  }
+
+  /// A few keys are listed faster than all partitions are summarized.
+  private Uni<KeyCount> count(CountedKeys keys) {
     return atRate(
         () ->
-            countPage()
+            page(SHORT_PAGE)
                 .flatMap(
-                    first ->
-                        isWanted() ? countRest().map(first::plus) : Uni.createFrom().item(first)));
+                    first -> {
+                      after = Optional.empty();
+                      if (behindListed.isEmpty()) {
+                        return Uni.createFrom().item(countOf(first, keys));
+                      }
+                      if (keys.hasPlain()) {
+                        return new PartitionCount(this, keys, Optional.empty()).count();
+                      }
+                      var rest =
+                          CountedKeys.in(level.range().remaining(level.prefix(), behindListed));
+                      return new PartitionCount(this, rest, behindListed)
+                          .count()
+                          .map(countOf(first, keys)::plus);
+                    }));
+  }
+
+  private static KeyCount countOf(List<ListedKey> page, CountedKeys keys) {
+    return KeyCount.of(
+        page.stream().filter(each -> keys.contains(each.key())).toList(), _ -> false);
   }
 
   /// A part that is under way asks for no further page, but keeps the listing's place until it
@@ -185,24 +218,6 @@ public final class KeyCursor implements AutoCloseable {
     Caller asking = hasBegun ? caller.inParts() : caller;
     hasBegun = true;
     return caller.pending.track(service.atRate(asking, part));
-  }
-
-  private Uni<KeyCount> countRest() {
-    if (!level.delimiter().isEmpty()
-        || level.range().isReverse()
-        || query.limit() < Integer.MAX_VALUE) {
-      return countInOrder();
-    }
-    return new PartitionCount(this, level, after.orElseThrow())
-        .countIfMany()
-        .flatMap(
-            many -> {
-              if (many.isEmpty()) {
-                return countInOrder();
-              }
-              after = Optional.empty();
-              return Uni.createFrom().item(many.get());
-            });
   }
 
   private Uni<KeyCount> countInOrder() {
@@ -314,29 +329,40 @@ public final class KeyCursor implements AutoCloseable {
             TrafficRecorder.underPrefix(level.prefix()),
             KeyCursor::bytesOf,
             page)
-        .invoke(
-            view -> {
-              if (view.failure().isPresent()) {
-                throw OutcomeProblems.readFailed(view.failure().get());
-              }
-              unavailable = unavailable.plus(view.unavailable());
-            });
+        .invoke(this::take);
   }
 
-  /// Has the voters count a range of keys in some partitions. If the node cannot be asked, all are
-  /// left uncounted.
-  Uni<Outcome.Counted> summarize(int from, int to, Key behind, String end) {
+  /// Has the voters count some keys.
+  Uni<Outcome.Counted> summarize(CountedKeys keys) {
     if (isClosed) {
       return brokenOff();
     }
     return service
         .node
-        .count(new CountRequest(from, to, behind, end, query.timeoutMillis()))
+        .count(new CountRequest(keys, query.timeoutMillis()))
         .map(
             outcome ->
-                outcome instanceof Outcome.Counted counted
-                    ? counted
-                    : new Outcome.Counted(0, 0, IntStream.range(from, to).boxed().toList()));
+                switch (outcome) {
+                  case Outcome.Counted counted -> counted;
+                  case Outcome.NotDone(var reason) -> throw OutcomeProblems.readFailed(reason);
+                  // The host ends all open requests as unknown when it stops.
+                  case Outcome _ ->
+                      throw OutcomeProblems.readFailed(Outcome.Reason.NotReady.STOPPING);
+                });
+  }
+
+  /// Reads keys, and returns those that have a value.
+  Uni<KeysView> read(List<Key> keys) {
+    return isClosed
+        ? brokenOff()
+        : service.node.keys(keys, query.timeoutMillis()).invoke(this::take);
+  }
+
+  private void take(KeysView page) {
+    if (page.failure().isPresent()) {
+      throw OutcomeProblems.readFailed(page.failure().get());
+    }
+    unavailable = unavailable.plus(page.unavailable());
   }
 
   private static <T> Uni<T> brokenOff() {

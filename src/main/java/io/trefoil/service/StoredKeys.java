@@ -3,7 +3,7 @@ package io.trefoil.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trefoil.core.model.Key;
-import io.trefoil.core.model.table.KeyRange;
+import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.service.problem.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -25,10 +25,7 @@ public final class StoredKeys {
 
   /// A key with this prefix is never the plain form of a name. A name that begins with it is
   /// escaped.
-  public static final String RESERVED = "trefoil/";
-
-  /// The least key above the reserved ones: `0` follows the slash.
-  private static final Key ABOVE_RESERVED = new Key("trefoil0");
+  public static final String RESERVED = CountedKeys.RESERVED;
 
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -85,15 +82,6 @@ public final class StoredKeys {
       prefixes.add(escaped);
     }
     return prefixes;
-  }
-
-  /// The ranges that have the plain names of a database, and no other keys.
-  public static List<KeyRange> plainRanges(int database) {
-    return database == 0
-        ? List.of(
-            new KeyRange(Optional.empty(), Optional.of(new Key(RESERVED)), false),
-            new KeyRange(Optional.of(ABOVE_RESERVED), Optional.empty(), false))
-        : List.of();
   }
 
   static String escaped(int database, byte[] name) {

@@ -47,7 +47,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
-  private int version = ClusterVersion.OLDEST;
+  private volatile int version = ClusterVersion.OLDEST;
 
   private DataDirectory(Path path, FileChannel channel) {
     this.path = path;
@@ -116,6 +116,11 @@ public final class DataDirectory implements AutoCloseable {
       writeFormat(needed);
       version = needed;
     }
+  }
+
+  /// The newest cluster version that the folder was used in. Older releases refuse the folder.
+  public int version() {
+    return version;
   }
 
   /// The folder of the database.

@@ -6,10 +6,10 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +41,8 @@ public final class MemoryStore implements Store {
     for (Write write : writes) {
       switch (write) {
         case Write.OfRegister(var change) -> keep(change);
-        case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> registers.freeze(part);
-        case Write.OfSnapshot(SnapshotWrite.Discard(long part)) -> registers.discard(part);
+        case Write.OfView(ViewWrite.Freeze(long part)) -> registers.freeze(part);
+        case Write.OfView(ViewWrite.Discard(long part)) -> registers.discard(part);
         case Write.OfMap _, Write.AtStop _, Write.OfLog _ -> {
           // Only needed when a store is opened again, which never happens to this one.
         }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trefoil.core.machine.Rule;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Value;
+import io.trefoil.core.model.table.CountedKeys;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.CountRequest;
 import io.trefoil.core.operation.Operation;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Counts by summaries and snapshots by digests are exact, whatever happens to the cluster.
+/// Counts and snapshots by checksums are exact, whatever happens to the cluster.
 @Tag("simulation")
 class BulkReadsTest {
 
@@ -80,7 +82,12 @@ class BulkReadsTest {
   }
 
   private void count(int host, int partitions) {
-    var request = new CountRequest(0, partitions, new Key("k"), "l", 1_000);
+    var request =
+        new CountRequest(
+            bulk.cluster.random.nextBoolean()
+                ? CountedKeys.PLAIN
+                : CountedKeys.in(new KeyRange.Interval("k", "l")),
+            1_000);
     if (bulk.tryAsk(host, request).orElse(null) instanceof Outcome.Counted count) {
       List<Key> keys =
           expected.keySet().stream()
@@ -93,7 +100,7 @@ class BulkReadsTest {
       long bytes =
           keys.stream().mapToLong(key -> key.bytes() + expected.get(key).bytes().length).sum();
       assertEquals(
-          new Outcome.Counted(keys.size(), bytes, count.uncounted()),
+          new Outcome.Counted(keys.size(), bytes, count.uncounted(), List.of()),
           count,
           bulk.cluster::toString);
       counted += partitions - count.uncounted().size();

@@ -21,10 +21,10 @@ import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -353,7 +353,7 @@ public abstract class StoreContract {
             Samples.write(1, "b☘", 1),
             Samples.write(1, "c", 1),
             Samples.write(2, "d", 1),
-            new Write.OfSnapshot(new SnapshotWrite.Freeze(7)),
+            new Write.OfView(new ViewWrite.Freeze(7)),
             Samples.write(1, "b", 2),
             Samples.write(1, "ba", 2)),
         true);
@@ -403,7 +403,10 @@ public abstract class StoreContract {
             1,
             new Key(key),
             new Indexed(
-                beforeMillis == 0 ? Indexed.Listed.NO : Indexed.Listed.YES, beforeMillis, 0),
+                beforeMillis == 0 ? Indexed.Listed.NO : Indexed.Listed.YES,
+                beforeMillis,
+                0,
+                record.valueBytes()),
             register));
   }
 

@@ -37,6 +37,7 @@ import io.trefoil.core.model.report.NodeTraffic.Incident;
 import io.trefoil.core.model.report.NodeTraffic.Usage;
 import io.trefoil.core.model.report.ReportMessage;
 import io.trefoil.core.model.report.TimelineEntry;
+import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.core.model.table.EarlierRun;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyRange;
@@ -255,12 +256,20 @@ public final class RandomMessages {
               List.of(values.partition()),
               values.key(),
               values.key().text() + '\0');
-      case ListingMessage.Summarize _, ListingMessage.Summaries _ ->
+      case ListingMessage.Summarize _ ->
+          new ListingMessage.Count(
+              values.bits(),
+              values.count(1),
+              new CountedKeys(values.coin(), range().remaining("", values.maybe(values::key))),
+              values.millis(0));
+      case ListingMessage.Count _ -> new ListingMessage.Counting(values.bits());
+      case ListingMessage.Counting _, ListingMessage.Summaries _ ->
           new ListingMessage.Summaries(
               values.bits(),
               List.of(
                   new ListingMessage.Summary(
-                      values.partition(), values.count(0), values.count(0), values.bits())));
+                      values.partition(), values.count(0), values.count(0), values.bits())),
+              List.of(values.key()));
       case ListKeys _ ->
           new HeldKeys(
               values.bits(),
@@ -279,12 +288,18 @@ public final class RandomMessages {
               number, values.bits(), values.millis(0), List.of(values.partition()));
       case SnapshotMessage.Paused _ -> new SnapshotMessage.Keep(number, values.bits());
       case SnapshotMessage.Keep _ -> new SnapshotMessage.Kept(number);
-      case SnapshotMessage.Kept _ -> new SnapshotMessage.Drop(number, values.bits());
+      case SnapshotMessage.Kept _ ->
+          new SnapshotMessage.Checksums(
+              number, values.bits(), Map.of(values.partition(), values.bits()));
+      case SnapshotMessage.Checksums _ -> new SnapshotMessage.Drop(number, values.bits());
       case SnapshotMessage.Drop _ ->
           new SnapshotMessage.Locate(number, values.bits(), values.partition());
       case SnapshotMessage.Locate _ ->
           new SnapshotMessage.Located(
-              number, values.millis(0), List.of(new SnapshotPart(values.node(), values.bits())));
+              number,
+              values.millis(0),
+              List.of(new SnapshotPart(values.node(), values.bits())),
+              values.coin());
       case SnapshotMessage.Located _ ->
           new SnapshotMessage.FetchRecords(
               number,

@@ -14,6 +14,7 @@ import io.trefoil.core.model.Record;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.wire.codec.UnreadableStateException;
@@ -21,6 +22,7 @@ import io.trefoil.wire.codec.WireLimits;
 import io.trefoil.wire.proto.ModelProto;
 import io.trefoil.wire.proto.StorageProto;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -57,10 +59,30 @@ class StorageCodecTest {
     long[] sums = new long[BucketSums.BUCKETS];
     Arrays.setAll(sums, _ -> values.bits());
     var replica =
-        new SavedReplicas.Entry(2, 3, BucketSums.of(sums), 6, 4, 5, List.of(values.key()));
+        new SavedReplicas.Entry(
+            2, 3, BucketSums.of(sums), 6, new KeyTotals(7, 8, 9), 4, 5, List.of(values.key()));
     var saved = new SavedReplicas(6, -1, List.of(replica));
 
     assertEquals(saved, StorageCodec.decodeSaved(StorageCodec.encode(saved)));
+  }
+
+  @Test
+  void checksumsThatWereSavedWithoutTotalsAreUnknown() throws UnreadableStateException {
+    var replica =
+        StorageProto.SavedReplica.newBuilder()
+            .setEpoch(1)
+            .addAllSums(Collections.nCopies(BucketSums.BUCKETS, 1L));
+    byte[] message =
+        StorageProto.SavedReplicas.newBuilder()
+            .setRun(6)
+            .addReplicas(replica)
+            .build()
+            .toByteArray();
+    byte[] stored = new byte[1 + message.length];
+    stored[0] = StorageCodec.encode(new SavedReplicas(6, 0, List.of()))[0];
+    System.arraycopy(message, 0, stored, 1, message.length);
+
+    assertEquals(new SavedReplicas(6, 0, List.of()), StorageCodec.decodeSaved(stored));
   }
 
   @Test

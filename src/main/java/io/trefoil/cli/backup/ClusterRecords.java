@@ -3,6 +3,8 @@ package io.trefoil.cli.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.backup.file.SourceCluster;
 import io.trefoil.cli.client.Failures;
@@ -22,8 +24,10 @@ import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.operation.IngestRequest;
 import io.trefoil.core.operation.SnapshotRequest;
+import io.trefoil.service.proto.BackupProto.Saved;
 import io.trefoil.service.proto.BackupProto.SavedPage;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,13 +51,14 @@ public final class ClusterRecords {
   /// A snapshot of the cluster.
   ///
   /// @param prefix only the keys that begin with this text are read
-  record Snapshot(String id, Instant time, String prefix) {}
+  /// @param owner the node that took it. It usually reads the records from its own disk
+  record Snapshot(String id, Instant time, String prefix, URI owner) {}
 
   /// One page of a snapshot.
   ///
   /// @param next the query parameters that say where the next page starts; empty after the last
   ///   page
-  record Page(List<SavedRecord> records, Optional<String> next) {}
+  record Page(List<Saved> records, Optional<String> next) {}
 
   /// The cluster no longer has the whole snapshot.
   static final class SnapshotGoneException extends IOException {
@@ -109,6 +114,11 @@ public final class ClusterRecords {
   }
 
   private static InstantSource clockFrom(String time) {
+    if (time.isEmpty()) {
+      throw new CommandFailedException(
+          ExitCode.NOT_DONE,
+          "the answer lacks the header Trefoil-Time. A proxy has removed it, or the node is too old for this command");
+    }
     Instant told = Instant.parse(time);
     long nanos = System.nanoTime();
     return () -> told.plusNanos(System.nanoTime() - nanos);
@@ -147,9 +157,13 @@ public final class ClusterRecords {
   /// Takes a snapshot. If an answer is lost, the cluster frees that snapshot after a while.
   Snapshot takeSnapshot(String prefix) {
     HttpCall call = HttpCall.post(SNAPSHOTS, "").repeated(HttpCall.Repeat.READ);
-    JsonNode json = done(client.send(call.expecting("id", "time"))).json();
+    Answer.Done answer = done(client.send(call.expecting("id", "time")));
+    JsonNode json = answer.json();
     return new Snapshot(
-        json.path("id").asText(), Instant.parse(json.path("time").asText()), prefix);
+        json.path("id").asText(),
+        Instant.parse(json.path("time").asText()),
+        prefix,
+        answer.endpoint());
   }
 
   /// Tries to free a snapshot. If that fails, the cluster frees it after a while.
@@ -174,12 +188,9 @@ public final class ClusterRecords {
                 KeyPath.parameter(snapshot.prefix()),
                 to,
                 position.orElse("from=" + from));
-    Answer answer =
-        client.send(
-            HttpCall.get(path)
-                .with("Accept", BINARY)
-                .taking(NODE_TIME)
-                .expecting("records", "next"));
+    HttpCall call =
+        HttpCall.get(path).with("Accept", BINARY).taking(NODE_TIME).expecting("records", "next");
+    Answer answer = client.send(call.preferring(snapshot.owner()));
     if (answer instanceof Answer.Failed(var problem) && problem.name().equals("snapshot-gone")) {
       throw new SnapshotGoneException();
     }
@@ -190,12 +201,14 @@ public final class ClusterRecords {
           page.endpoint()
               + " is too old for this command. Upgrade the nodes, or use the command of their release.");
     }
-    return page(SavedPage.parseFrom(page.body()));
+    CodedInputStream body = UnsafeByteOperations.unsafeWrap(page.body()).newCodedInput();
+    body.enableAliasing(true); // The values are not copied.
+    return page(SavedPage.parseFrom(body));
   }
 
   private static Page page(SavedPage page) {
     return new Page(
-        page.getRecordsList().stream().map(SavedRecord::of).toList(),
+        page.getRecordsList(),
         page.hasNextFrom() ? position(page.getNextFrom(), page.getNextAfter()) : Optional.empty());
   }
 

@@ -6,6 +6,7 @@ import static io.trefoil.cli.load.RecordOutcome.KEPT;
 import static io.trefoil.cli.load.RecordOutcome.MISSING;
 
 import io.trefoil.cli.backup.file.Backup;
+import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
@@ -131,7 +132,7 @@ final class RestoreRun {
     ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(selection.prefix());
     try (Progress progress = Progress.of(console, "Verifying partitions", partitions).logged()) {
       new SnapshotScan(cluster, snapshot, settings.throttle().maxRequests(), progress)
-          .run(partitions, found::add);
+          .run(partitions, page -> page.stream().map(SavedRecord::of).forEach(found::add));
     } catch (ClusterRecords.SnapshotGoneException _) {
       return 0;
     } finally {

@@ -4,7 +4,9 @@ import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Progress;
+import io.trefoil.service.proto.BackupProto.Saved;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,10 +24,10 @@ final class SnapshotScan {
   private final AtomicLong records = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
 
-  /// Takes the records in no particular order, on many threads.
+  /// Takes the pages in no particular order, on many threads.
   @FunctionalInterface
   interface Sink {
-    void add(SavedRecord record) throws IOException, InterruptedException;
+    void add(List<Saved> page) throws IOException, InterruptedException;
   }
 
   /// @param clients the number of simultaneous requests
@@ -57,11 +59,9 @@ final class SnapshotScan {
     Optional<String> position = Optional.empty();
     do {
       ClusterRecords.Page page = cluster.read(snapshot, from, to, position);
-      for (SavedRecord record : page.records()) {
-        sink.add(record);
-        records.incrementAndGet();
-        bytes.addAndGet(record.bytes());
-      }
+      sink.add(page.records());
+      records.addAndGet(page.records().size());
+      bytes.addAndGet(page.records().stream().mapToLong(SavedRecord::bytesOf).sum());
       position = page.next();
     } while (position.isPresent() && !readers.haveFailed());
     progress.step(to - from);

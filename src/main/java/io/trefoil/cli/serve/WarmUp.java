@@ -35,7 +35,8 @@ import org.jboss.logging.Logger;
 /// Sends requests to this node during its slow start, until it answers them promptly
 /// (docs/internals/overload.md). They come in through the ports and reach the other nodes like
 /// those of clients, so Java loads and compiles the code that clients will need. Their keys are
-/// [hidden][HiddenKeys#WARM_UP], and expire after a few seconds.
+/// [hidden][HiddenKeys#WARM_UP], and expire after a few seconds. A joining node copies its share
+/// first.
 @Singleton
 final class WarmUp {
   private static final Logger LOG = Logger.getLogger(WarmUp.class);
@@ -106,7 +107,7 @@ final class WarmUp {
 
   private void run() {
     try {
-      while (!status.readiness().canServe()) {
+      while (!status.readiness().canServe() || status.readiness().isCopying()) {
         Thread.sleep(POLL);
       }
       if (isWanted()) {

@@ -82,7 +82,7 @@ public final class BroadcastMachine implements Machine<BroadcastMessage, Broadca
           Input.Asked(_, _, _),
           Input.Persisted(_),
           Input.Fetched(_, _),
-          Input.Scanned(_, _, _),
+          Input.Scanned(_, _),
           Input.Unreadable(_, _) -> {
         // Broadcasts have nothing to do with keys or the disk.
       }

@@ -2,10 +2,9 @@ package io.trefoil.core.machine;
 
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
-import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.operation.ClientRequest;
 import io.trefoil.core.operation.Source;
-import java.util.List;
 
 /// Everything that can happen to a machine. A machine has no clock, socket or disk of its own: the
 /// host turns what happens there into inputs, and carries out the [Effect]s that the machine
@@ -36,12 +35,8 @@ public sealed interface Input<M, A> {
   /// @param register the register on disk; [Register#EMPTY] if there is none
   record Fetched<M, A>(long requestId, Register register) implements Input<M, A> {}
 
-  /// The result of an [Effect.Scan]: one page of registers.
-  ///
-  /// @param registers in the order of the selection
-  /// @param last whether this is the last page of the selection
-  record Scanned<M, A>(long requestId, List<StoredRegister> registers, boolean last)
-      implements Input<M, A> {}
+  /// The result of an [Effect.Scan].
+  record Scanned<M, A>(long requestId, ScanPage page) implements Input<M, A> {}
 
   /// The data of an [Effect.Fetch] or [Effect.Scan] is unreadable: its checksum or its content is
   /// wrong. The store has marked its replica of the partition as damaged, and reports this at every

@@ -272,9 +272,12 @@ public enum Rule {
   /// If the voters hold different records for a key, a listing reads that key. Otherwise it could
   /// show a change that was never chosen.
   READ_WHERE_VOTERS_DIFFER,
-  /// A summary of a partition covers its tombstones. Otherwise a deletion that is not chosen could
-  /// hide a value that the other voter has missed.
-  SUMMARIZE_DELETIONS,
+  /// A count needs equal checksums from a quorum, not only equal totals. Otherwise a value that has
+  /// missed its deletion at one voter, and an unchosen put at another, would count as a key.
+  COUNT_BY_CHECKSUMS,
+  /// A replica with a locked key is not counted from its index. Otherwise the count could lack a
+  /// transaction that was acknowledged, although a quorum agrees.
+  COUNT_NO_LOCKED_REPLICA,
   /// A voter takes a page of a restore only if it has never held any of its keys. Otherwise a late
   /// page could replace a newer value, or bring a deleted one back.
   INGEST_ABOVE_MARKS,
@@ -308,6 +311,12 @@ public enum Rule {
   /// A snapshot has the writes of a transaction whose locks are all staged in it. Otherwise it
   /// could lack a transaction that was acknowledged.
   SNAPSHOT_STAGED_LOCKS,
+  /// One holder sends a partition alone only if the checksums of all its parts are equal. Otherwise
+  /// the snapshot could lack a write that this holder has missed.
+  SEND_ALONE_IF_EQUAL,
+  /// A holder compares the registers that it reads with its checksum. Otherwise a backup would lack
+  /// what one disk has lost silently.
+  VERIFY_WHAT_IS_SENT,
 
   /// Watchers learn of a change only when a quorum of the key's voters has accepted it. Before
   /// that, it may never take effect.

@@ -9,7 +9,7 @@ package io.trefoil.core.model;
 /// | 12 | everything that release 84df5d27 has |
 /// | 13 | the version itself, and closed clusters, both in the cluster map |
 /// | 14 | every node votes only with a lease; the members' machines, the decommissioned nodes and the cluster's descent, in the map; the refusal of a restore's late writes; an overwrite without a prepare at other voters; a restore by pages, summaries for counts, and digests of snapshots |
-/// | 15 | staged locks, and votes that a coordinator counts itself |
+/// | 15 | staged locks; votes that a coordinator counts itself; sizes in the index, and counts and snapshots by the kept checksums |
 ///
 /// CONTRIBUTING.md says how to add a version, and when to remove one.
 public final class ClusterVersion {

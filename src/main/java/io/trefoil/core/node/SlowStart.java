@@ -17,6 +17,9 @@ import java.util.OptionalLong;
 /// The slow start ends when the host has found the node warm and the node has caught up, or when
 /// its time is over. It never begins again in the same run. Founders and a sole member have none,
 /// because no other node could take their clients.
+///
+/// A joining node warms up only after it has copied its share, because until then keys may lack a
+/// replica, and the warm-up would take processors from the copy. Its time begins then.
 public final class SlowStart {
   /// While clients are waiting, the limit is divided by this number.
   private static final int HASTE = 3;
@@ -48,7 +51,7 @@ public final class SlowStart {
   private boolean isNeeded = true;
   private int partitionsBehind;
 
-  /// When the node first held a lease, on the monotonic clock. Before that it can do nothing.
+  /// When the node first held a lease and had its share, on the monotonic clock.
   private OptionalLong sinceNanos = OptionalLong.empty();
 
   /// @param limit zero for no slow start
@@ -100,12 +103,14 @@ public final class SlowStart {
   }
 
   /// Begins or ends the slow start. Call this a few times a second, and with each new map.
-  void update(ClusterMap map, boolean hasLease, Now now) {
+  ///
+  /// @param isCopying whether the node is joining, and lacks a part of its share
+  void update(ClusterMap map, boolean hasLease, boolean isCopying, Now now) {
     NodeId self = membership.self().subject();
     if (phase == Phase.OVER || map.member(self).isEmpty()) {
       return;
     }
-    if (hasLease && sinceNanos.isEmpty()) {
+    if (hasLease && (sinceNanos.isEmpty() || isCopying)) {
       sinceNanos = OptionalLong.of(now.nanos());
     }
     List<NodeId> members =

@@ -2,8 +2,8 @@ package io.trefoil.core.node;
 
 import io.trefoil.core.map.protocol.MapWrite;
 import io.trefoil.core.model.table.LogHead;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 
 /// What a node writes to disk.
@@ -13,11 +13,7 @@ public sealed interface Write {
   /// writes were counted too, each would change a count and cause the next write, without end.
   default boolean isCounted() {
     return switch (this) {
-      case OfMap(MapWrite.Remembered _),
-          OfMap(MapWrite.Forgotten _),
-          AtStop _,
-          OfLog _,
-          OfSnapshot _ ->
+      case OfMap(MapWrite.Remembered _), OfMap(MapWrite.Forgotten _), AtStop _, OfLog _, OfView _ ->
           false;
       case OfMap _, OfRegister _ -> true;
     };
@@ -36,5 +32,5 @@ public sealed interface Write {
   record OfRegister(RegisterWrite write) implements Write {}
 
   /// Freezes or discards a view of the registers.
-  record OfSnapshot(SnapshotWrite write) implements Write {}
+  record OfView(ViewWrite write) implements Write {}
 }

@@ -1,13 +1,9 @@
 package io.trefoil.core.operation;
 
-import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.CountedKeys;
 
-/// Asks how many keys of a range have a value in some partitions. The outcome is [Outcome.Counted].
+/// Asks how many keys have a value. The outcome is [Outcome.Counted].
 ///
-/// @param from the first partition
-/// @param to the number after the last partition
-/// @param after the range begins behind this key
-/// @param end the range ends before this text
-/// @param timeoutMillis the time for the answer
-public record CountRequest(int from, int to, Key after, String end, long timeoutMillis)
-    implements ClientRequest {}
+/// @param timeoutMillis for how long the voters may be silent. While they report progress, the
+///   count goes on
+public record CountRequest(CountedKeys keys, long timeoutMillis) implements ClientRequest {}

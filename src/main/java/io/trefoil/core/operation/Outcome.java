@@ -111,7 +111,10 @@ public sealed interface Outcome {
   ///
   /// @param bytes of those keys and their values
   /// @param uncounted the partitions that are left out, because only a listing can count them
-  record Counted(long keys, long bytes, List<Integer> uncounted) implements OfStore {}
+  /// @param expired the keys of the other partitions that are left out, because only a read can
+  ///   tell whether they have a value
+  record Counted(long keys, long bytes, List<Integer> uncounted, List<Key> expired)
+      implements OfStore {}
 
   /// All voters hold a page of a restore. Any other outcome of an [IngestRequest] means that some
   /// of them may hold it.

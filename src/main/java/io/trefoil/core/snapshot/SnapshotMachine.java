@@ -10,9 +10,12 @@ import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.SnapshotId;
+import io.trefoil.core.model.table.ScanPage;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.SnapshotRequest;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.ReplicaChecksums;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import io.trefoil.core.snapshot.holder.PartHolder;
 import io.trefoil.core.snapshot.owner.SnapshotOwner;
@@ -30,7 +33,6 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Pause;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Paused;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotTurn;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.snapshot.reader.SnapshotReader;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -38,8 +40,7 @@ import java.util.function.LongSupplier;
 /// The state machine for snapshots (docs/internals/transactions.md#snapshots). It plays three
 /// roles: the [SnapshotOwner] takes snapshots, the [PartHolder] keeps this node's parts of them,
 /// and the [SnapshotReader] merges parts into pages for clients.
-public final class SnapshotMachine
-    implements Machine<SnapshotMessage, SnapshotAlarm, SnapshotWrite> {
+public final class SnapshotMachine implements Machine<SnapshotMessage, SnapshotAlarm, ViewWrite> {
 
   private final ClusterDirectory directory;
   private final SnapshotOwner owner;
@@ -56,13 +57,14 @@ public final class SnapshotMachine
       long run,
       ClusterDirectory directory,
       ReplicaDamage replicas,
+      ReplicaChecksums checksums,
       HybridClock clock,
       Set<Rule> rules) {
     this.lastNumber = Long.reverse(run) >>> 2;
     this.directory = directory;
     LongSupplier numbers = () -> ++lastNumber;
     this.owner = new SnapshotOwner(self, numbers, directory, rules);
-    this.holder = new PartHolder(numbers, directory, replicas, clock, rules);
+    this.holder = new PartHolder(numbers, directory, replicas, checksums, clock, rules);
     this.reader = new SnapshotReader(self, numbers, directory, rules);
   }
 
@@ -85,14 +87,14 @@ public final class SnapshotMachine
   public void on(
       Input<SnapshotMessage, SnapshotAlarm> input,
       Now now,
-      Sink<SnapshotMessage, SnapshotAlarm, SnapshotWrite> out) {
+      Sink<SnapshotMessage, SnapshotAlarm, ViewWrite> out) {
     var turn = new SnapshotTurn(now, out);
     switch (input) {
       case Input.Heard(Peer from, SnapshotMessage message) -> heard(from, message, turn);
       case Input.Fired(SnapshotAlarm.OwnerDue(long snapshot), _) -> owner.due(snapshot, turn);
       case Input.Fired(SnapshotAlarm.HolderDue(long part), _) -> holder.due(part, turn);
       case Input.Fired(SnapshotAlarm.ReaderDue(long lookup), _) -> reader.due(lookup, turn);
-      case Input.Scanned(long requestId, var registers, boolean last) ->
+      case Input.Scanned(long requestId, ScanPage(var registers, boolean last, _)) ->
           holder.scanned(requestId, registers, last, turn);
       case Input.Unreadable(long requestId, int partition) ->
           holder.unreadable(requestId, partition, turn);
@@ -128,6 +130,7 @@ public final class SnapshotMachine
       case FetchRecords fetch -> holder.fetch(from, fetch, turn);
       case Paused paused -> owner.paused(from, paused, turn);
       case Kept(long number) -> owner.kept(from.id(), number, turn);
+      case SnapshotMessage.Checksums checksums -> owner.noted(from.id(), checksums);
       case Locate locate -> owner.locate(from, locate, turn);
       case CloseSnapshot(long number) -> owner.close(number, turn);
       case Located located -> reader.located(located, turn);

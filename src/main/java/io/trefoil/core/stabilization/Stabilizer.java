@@ -10,10 +10,12 @@ import io.trefoil.core.map.protocol.ReplicaReport;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.Peer;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.pacing.Pacer;
 import io.trefoil.core.pacing.WorkKind;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.register.protocol.ReplicaChecksums;
 import io.trefoil.core.stabilization.client.BatchComparer;
 import io.trefoil.core.stabilization.client.Scrubber;
 import io.trefoil.core.stabilization.client.SurplusEraser;
@@ -62,7 +64,8 @@ import java.util.function.ObjLongConsumer;
 ///
 /// This machine only copies and reports ([#progress]). The council decides what follows from the
 /// reports, and the register machine performs the writes ([LocalReplicas]).
-public final class Stabilizer implements Machine<StabilizationMessage, StabilizationAlarm, Void> {
+public final class Stabilizer
+    implements Machine<StabilizationMessage, StabilizationAlarm, Void>, ReplicaChecksums {
 
   private final StabilizationSettings settings;
   private final LocalReplicas local;
@@ -168,6 +171,17 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
     return table.find(partition).flatMap(table::sumsOf);
   }
 
+  @Override
+  public Optional<Checksum> checksum(int partition) {
+    return table.checksum(partition);
+  }
+
+  /// The comparisons begin with the next input, within a second.
+  @Override
+  public void distrustDisk() {
+    scrubber.scrubAll();
+  }
+
   /// The approximate size in bytes of the keys with a value on this node.
   public long heldBytes() {
     return local.bytes();
@@ -212,7 +226,7 @@ public final class Stabilizer implements Machine<StabilizationMessage, Stabiliza
         client.persisted(requestId, turn);
         eraser.persisted(requestId, turn);
       }
-      case Input.Scanned(long requestId, var registers, boolean last) ->
+      case Input.Scanned(long requestId, ScanPage(var registers, boolean last, _)) ->
           scanner.scanned(requestId, registers, last, turn);
       case Input.Unreadable(long requestId, _) -> scanner.unreadable(requestId, turn);
       case Input.Told(Notice notice) -> told(notice, turn);

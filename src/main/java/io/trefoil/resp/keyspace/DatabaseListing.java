@@ -1,8 +1,6 @@
 package io.trefoil.resp.keyspace;
 
-import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.redis.Arguments;
 import io.trefoil.redis.Bytes;
@@ -14,7 +12,6 @@ import io.trefoil.resp.Session;
 import io.trefoil.service.Budget;
 import io.trefoil.service.KeyCount;
 import io.trefoil.service.KeyCursor;
-import io.trefoil.service.StoredKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -143,14 +140,10 @@ final class DatabaseListing {
     var total = new AtomicLong();
     var escaped =
         new DatabaseWalk(session, session.database(), Bytes.EMPTY, DatabaseWalk.Position.ESCAPED);
-    Uni<Void> plain =
-        Multi.createFrom()
-            .iterable(StoredKeys.plainRanges(session.database()))
-            .onItem()
-            .transformToUniAndConcatenate(range -> count(session, range))
-            .invoke(count -> total.addAndGet(count.keys()))
-            .onItem()
-            .ignoreAsUni();
+    Uni<Long> plain =
+        session.database() == 0
+            ? countPlain(session).map(count -> total.addAndGet(count.keys()))
+            : Uni.createFrom().item(0L);
     return session
         .inParts(plain)
         .chain(
@@ -160,12 +153,12 @@ final class DatabaseListing {
         .map(_ -> Reply.of(total.get()));
   }
 
-  private static Uni<KeyCount> count(Session session, KeyRange range) {
+  private static Uni<KeyCount> countPlain(Session session) {
     long millis = session.clock().timeoutMillis();
     var query =
         new KeyCursor.Query(
-            new Level("", "", range), Optional.empty(), Integer.MAX_VALUE, false, millis, false);
+            new Level("", ""), Optional.empty(), Integer.MAX_VALUE, false, millis, false);
     KeyCursor keys = session.keys().list(session.caller(), query);
-    return Uni.createFrom().deferred(keys::count).onTermination().invoke(keys::close);
+    return Uni.createFrom().deferred(keys::countPlain).onTermination().invoke(keys::close);
   }
 }

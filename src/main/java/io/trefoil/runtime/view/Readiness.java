@@ -81,6 +81,11 @@ public record Readiness(boolean ready, String reason, Map<String, Object> data) 
         || data.containsKey("partitionsInShare") && Boolean.TRUE.equals(data.get("lease"));
   }
 
+  /// Whether the node is joining, and lacks a part of its share.
+  public boolean isCopying() {
+    return data.get("partitionsToCopy") instanceof Long left && left > 0;
+  }
+
   /// Whether the node is in its [slow start][io.trefoil.core.node.SlowStart].
   public boolean isStarting() {
     return data.containsKey("warm") && !data.containsKey("draining");

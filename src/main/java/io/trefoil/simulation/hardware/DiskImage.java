@@ -13,11 +13,11 @@ import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.model.table.LogRow;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.StoredLog;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -118,8 +118,8 @@ final class DiskImage {
     writes.add(write);
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> write(change);
-      case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> registers.freeze(part);
-      case Write.OfSnapshot(SnapshotWrite.Discard(long part)) -> registers.discard(part);
+      case Write.OfView(ViewWrite.Freeze(long part)) -> registers.freeze(part);
+      case Write.OfView(ViewWrite.Discard(long part)) -> registers.discard(part);
       case Write.OfLog(LogHead head) -> {
         logHead = head;
         log.tailMap(head.end(), false).clear();

@@ -150,6 +150,7 @@ public final class VirtualDisk {
     Optional<Integer> found =
         switch (selection) {
           case Selection.OfKeys(_, var keys) when keys.isEmpty() -> Optional.empty();
+          case Selection.Sizes _ -> Optional.empty();
           case Selection.InPartition part ->
               Optional.of(part.partition()).filter(unreadable::contains);
           case Selection.ByKey(KeyScope.OfPartition(int partition), _, _) ->

@@ -6,6 +6,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.simulation.world.Host;
@@ -55,7 +56,13 @@ final class SavedSumsAreTrue implements Observer {
         held.stream()
             .flatMap(row -> row.register().record().flatMap(Record::value).stream())
             .count();
-    if (!replica.sums().equals(BucketSums.EMPTY.plus(held)) || replica.keys() != keys) {
+    KeyTotals totals = KeyTotals.NONE;
+    for (StoredRegister row : held) {
+      totals = totals.plus(row.key(), row.register(), 1);
+    }
+    if (!replica.sums().equals(BucketSums.EMPTY.plus(held))
+        || replica.keys() != keys
+        || !replica.totals().equals(totals)) {
       world.violated(RULE, host + " saves " + replica + ", and has " + keys + " keys");
     }
   }

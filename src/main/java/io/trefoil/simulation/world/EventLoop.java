@@ -398,7 +398,7 @@ final class EventLoop {
       return new Input.Unreadable<>(scan.requestId(), damaged.get());
     }
     ScanPage scanPage = host.disk.scan(scan.selection(), scan.maxBytes());
-    return new Input.Scanned<>(scan.requestId(), scanPage.registers(), scanPage.last());
+    return new Input.Scanned<>(scan.requestId(), scanPage);
   }
 
   private void complete(Host host, long at, Input<Envelope, Alarm> input, boolean written) {

@@ -61,9 +61,9 @@ public final class Trace implements Observer {
       }
       case Input.Persisted<Envelope, Alarm>(long requestId) -> mix(2 * requestId);
       case Input.Fetched<Envelope, Alarm>(long requestId, var _) -> mix(2 * requestId + 1);
-      case Input.Scanned<Envelope, Alarm>(long requestId, var registers, var _) -> {
+      case Input.Scanned<Envelope, Alarm>(long requestId, var page) -> {
         mix(2 * requestId + 1);
-        mix(registers.size());
+        mix(page.registers().size());
       }
       case Input.Unreadable<Envelope, Alarm>(long requestId, var _) -> mix(-requestId);
       case Input.Asked<Envelope, Alarm>(long number, _, _) -> mix(number);

@@ -65,13 +65,19 @@ public final class VirtualWire {
 
   private static Map<String, NewerField> newerFields() {
     Map<String, NewerField> fields = new TreeMap<>();
-    fields.put("NodeReport.set_aside", new NewerField(15, true));
+    String optional =
+        "NodeReport.set_aside SavedReplica.totals SavedTotals.keys SavedTotals.bytes SavedTotals.locks";
+    List.of(optional.split(" ", -1)).forEach(name -> fields.put(name, new NewerField(15, true)));
     String needed =
         """
         RegisterMessage.vote Lane.LANE_BAR KeyLock.stage
         Stage.primary Stage.until_millis Stage.others Stage.write Stage.outcomes Stage.is_pinned
         Change.offer Offer.owner Offer.guessed Offer.has_value Offer.stage
-        Change.pin Pin.owner Pin.until_millis""";
+        Change.pin Pin.owner Pin.until_millis
+        ListingMessage.count ListingMessage.counting Summaries.expired
+        Count.epoch Count.has_plain Count.lower Count.upper Count.wall_millis
+        SnapshotMessage.checksums PartChecksums.part PartChecksums.partitions PartChecksums.hashes
+        PartsLocated.are_equal""";
     List.of(needed.split("\\s", -1)).forEach(name -> fields.put(name, new NewerField(15, false)));
     return Collections.unmodifiableMap(fields);
   }

@@ -4,18 +4,22 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Expiry;
+import io.trefoil.core.model.table.IndexSums;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.storage.DataDirectory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 
 /// The keys of a store in their order, and those that expire by time. The registers themselves are
@@ -24,11 +28,14 @@ import org.rocksdb.WriteBatch;
 ///
 /// | row | stands for | value |
 /// | --- | --- | --- |
-/// | `k`, key | a key with a value, or one whose deletion may not be chosen | its partition |
-/// | `e`, eight bytes of milliseconds, key | a value that expires, or [remains][Expiry] | the same |
+/// | `k`, key | a key with a value, or one whose deletion may not be chosen | its partition, and its [size][Indexed#size] |
+/// | `e`, eight bytes of milliseconds, key | a value that expires, or [remains][Expiry] | its partition |
 ///
 /// A row is written with the first value of a key, and deleted when its tombstone is known to be
-/// chosen. An update of a value writes nothing here, unless the expiry changes.
+/// chosen. An update of a value writes nothing here, unless the size or the expiry changes.
+///
+/// No row has a size until the data directory has [Indexed#SIZES_VERSION]. From then on, older
+/// releases refuse the directory, and [IndexUpgrade] adds the sizes to the older rows.
 final class IndexTable {
 
   static final byte KEYS = 'k';
@@ -36,8 +43,16 @@ final class IndexTable {
 
   private final RocksDatabase database;
 
-  IndexTable(RocksDatabase database) {
+  private final DataDirectory directory;
+
+  IndexTable(RocksDatabase database, DataDirectory directory) {
     this.database = database;
+    this.directory = directory;
+  }
+
+  /// Whether rows are written with sizes.
+  boolean hasSizes() {
+    return directory.version() >= Indexed.SIZES_VERSION;
   }
 
   /// Adds what changes in the index when a register goes from one state to another.
@@ -45,6 +60,8 @@ final class IndexTable {
       throws RocksDBException {
     if (after.isRemovedAfter(before)) {
       unlist(batch, key);
+    } else if (hasSizes() && (after.isAddedAfter(before) || after.isResizedAfter(before))) {
+      putSized(batch, partition, key, after.size());
     } else if (after.isAddedAfter(before)) {
       put(batch, keyRow(key), partition, true);
     }
@@ -61,6 +78,12 @@ final class IndexTable {
   /// Adds the deletion of the row of a key that is deleted, or has no register any more.
   void unlist(WriteBatch batch, Key key) throws RocksDBException {
     batch.delete(database.index(), keyRow(key));
+  }
+
+  /// Adds the row of a listed key, with its size.
+  void putSized(WriteBatch batch, int partition, Key key, int size) throws RocksDBException {
+    byte[] value = ByteBuffer.allocate(2 * Integer.BYTES).putInt(partition).putInt(size).array();
+    batch.put(database.index(), keyRow(key), value);
   }
 
   private void put(WriteBatch batch, byte[] row, int partition, boolean exists)
@@ -110,6 +133,49 @@ final class IndexTable {
     return ByteBuffer.wrap(value).getInt();
   }
 
+  /// The size in the value of a key's row; [Indexed#UNKNOWN_SIZE] if it has none.
+  static int sizeOf(ByteBuffer value) {
+    return value.limit() < 2 * Integer.BYTES ? Indexed.UNKNOWN_SIZE : value.getInt(Integer.BYTES);
+  }
+
+  /// Adds up the rows of a view.
+  IndexSums sums(Selection.Sizes selection, Snapshot view) throws RocksDBException {
+    var sums = new IndexSums(selection.partitions());
+    int left = selection.most();
+    for (KeyRange.Interval interval : selection.keys().toScan(selection.after())) {
+      try (var rows =
+          new RowCursor(database, bound(interval.lower()), bound(interval.upper()), view)) {
+        for (; rows.hasRow(); rows.advance()) {
+          ByteBuffer value = rows.smallValue();
+          sums.add(value.getInt(0), rows.rowLength() - 1, sizeOf(value));
+          if (--left == 0) {
+            sums.endAt(keyOf(rows.row()));
+            return sums;
+          }
+        }
+        rows.check();
+      }
+    }
+    addExpired(sums, selection, view);
+    return sums;
+  }
+
+  private void addExpired(IndexSums sums, Selection.Sizes selection, Snapshot view)
+      throws RocksDBException {
+    try (var options = new ReadOptions().setSnapshot(view);
+        var rows = new RowCursor(database, row(EXPIRIES), behind(selection.wallMillis()), view)) {
+      for (; rows.hasRow(); rows.advance()) {
+        Key key = keyOf(rows.row());
+        if (selection.keys().contains(key)) {
+          byte[] listed = database.db().get(database.index(), options, keyRow(key));
+          int size = listed == null ? Indexed.UNKNOWN_SIZE : sizeOf(ByteBuffer.wrap(listed));
+          sums.addExpired(partitionOf(rows.value()), key, size);
+        }
+      }
+      rows.check();
+    }
+  }
+
   /// Opens a scan of a selection over several partitions.
   IndexScan scan(Selection selection, IndexScan.Source source) {
     return switch (selection) {
@@ -117,18 +183,17 @@ final class IndexTable {
           new IndexScan(keyRows(scope.level(), after), _ -> true, source).skipping(scope);
       case Selection.ByExpiry(long untilMillis, Optional<Expiry> after, _, var wanted) ->
           new IndexScan(expiryRows(untilMillis, after), wanted, source);
-      case Selection.InPartition _, Selection.ByKey(KeyScope.OfPartition _, _, _) ->
-          throw new IllegalArgumentException("a partition is read without the index");
+      case Selection.InPartition _,
+          Selection.ByKey(KeyScope.OfPartition _, _, _),
+          Selection.Sizes _ ->
+          throw new IllegalArgumentException("the index leads to no registers of this selection");
     };
   }
 
   private RowCursor keyRows(Level level, Optional<Key> after) {
     KeyRange.Interval interval = level.range().remaining(level.prefix(), after);
     return new RowCursor(
-        database,
-        row(KEYS, interval.lower().getBytes(StandardCharsets.UTF_8)),
-        row(KEYS, interval.upper().getBytes(StandardCharsets.UTF_8)),
-        level.range().isReverse());
+        database, bound(interval.lower()), bound(interval.upper()), level.range().isReverse());
   }
 
   private RowCursor expiryRows(long untilMillis, Optional<Expiry> after) {
@@ -137,9 +202,17 @@ final class IndexTable {
             .map(IndexTable::expiryRow)
             .map(row -> Arrays.copyOf(row, row.length + 1))
             .orElse(row(EXPIRIES));
+    return new RowCursor(database, from, behind(untilMillis), false);
+  }
+
+  private static byte[] bound(String text) {
+    return row(KEYS, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// The bound behind the rows of all that has expired by this time.
+  private static byte[] behind(long millis) {
     // Rows compare as unsigned bytes: a negative time would come last, and an overflow is harmless.
-    byte[] tooLate = ByteBuffer.allocate(Long.BYTES).putLong(Math.max(untilMillis, 0) + 1).array();
-    return new RowCursor(database, from, row(EXPIRIES, tooLate), false);
+    return row(EXPIRIES, ByteBuffer.allocate(Long.BYTES).putLong(Math.max(millis, 0) + 1).array());
   }
 
   /// The row of a listed key.

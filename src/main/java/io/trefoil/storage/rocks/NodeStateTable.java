@@ -52,6 +52,9 @@ final class NodeStateTable {
   /// The name of the partition below which the [StoreRepair] that made this database is done.
   static final byte[] REPAIRED = name("repaired");
 
+  /// The name of the partition below which the [IndexUpgrade] is done.
+  static final byte[] SIZED = name("sized");
+
   /// The name of the bytes by which the data has shrunk, for the [SpaceReclaimer].
   static final byte[] SHRUNK = name("shrunk");
 

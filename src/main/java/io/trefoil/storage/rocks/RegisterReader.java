@@ -6,6 +6,7 @@ import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.StoreCodecs;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class RegisterReader implements IndexScan.Source {
   /// The partitions that the node knows to be damaged.
   private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
 
-  /// RocksDB's snapshots, by the number of their part of a snapshot of the cluster.
+  /// RocksDB's snapshots, by the number of their view.
   private final Map<Long, Snapshot> views = new ConcurrentHashMap<>();
 
   /// @param damaged the partitions that are known to be damaged
@@ -76,14 +77,14 @@ final class RegisterReader implements IndexScan.Source {
     damaged.remove(partition);
   }
 
-  /// Keeps what is in the database now for [Selection.InSnapshot].
-  void freeze(long part) {
-    views.put(part, database.db().getSnapshot());
+  /// Keeps what is in the database now as a [view][ViewWrite].
+  void freeze(long view) {
+    views.put(view, database.db().getSnapshot());
   }
 
   /// Lets compactions remove what [#freeze] has kept.
-  void discard(long part) {
-    database.db().releaseSnapshot(views.remove(part));
+  void discard(long view) {
+    database.db().releaseSnapshot(views.remove(view));
   }
 
   /// The database can be closed only after this.
@@ -149,6 +150,7 @@ final class RegisterReader implements IndexScan.Source {
               frozen.partition(),
               new RegisterScan(database.db(), this::decode, frozen, views.get(frozen.part())),
               registers -> ScanPage.take(registers, frozen.most(), maxBytes));
+      case Selection.Sizes sizes -> sum(sizes);
       case Selection.OfKeys(int partition, List<Key> keys) -> load(partition, keys, maxBytes);
       case Selection.ByKey(KeyScope.OfPartition scope, Optional<Key> after, int most) ->
           scan(
@@ -199,7 +201,6 @@ final class RegisterReader implements IndexScan.Source {
     }
   }
 
-  /// A damaged index fails the store, whose repair builds a new one.
   private ScanPage scanIndex(Selection selection, Function<IndexScan, ScanPage> take)
       throws IOException {
     try (IndexScan scan = index.scan(selection, this)) {
@@ -209,10 +210,23 @@ final class RegisterReader implements IndexScan.Source {
     } catch (DamagedPlaceException damage) {
       throw damage.cause;
     } catch (RocksDBException failure) {
-      mark.note(failure);
-      throw new IOException(
-          "The index of the keys cannot be read: " + failure.getMessage(), failure);
+      throw unreadableIndex(failure);
     }
+  }
+
+  private ScanPage sum(Selection.Sizes sizes) throws IOException {
+    try {
+      return new ScanPage(index.sums(sizes, views.get(sizes.view())));
+    } catch (RocksDBException failure) {
+      throw unreadableIndex(failure);
+    }
+  }
+
+  /// A damaged index fails the store, whose repair builds a new one.
+  private IOException unreadableIndex(RocksDBException failure) {
+    mark.note(failure);
+    return new IOException(
+        "The index of the keys cannot be read: " + failure.getMessage(), failure);
   }
 
   /// Carries an exception through an iterator.

@@ -8,12 +8,12 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.Indexed;
 import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.node.WriteCounter;
 import io.trefoil.core.register.protocol.PartitionReplica;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.files.Folders;
 import io.trefoil.storage.DataDirectory;
 import io.trefoil.storage.DiskSpace;
@@ -68,6 +68,7 @@ public final class RocksStore implements Store {
   private final SpaceReclaimer reclaimer;
   private final ManifestChecksum manifest;
   private final TableVerifier verifier;
+  private final IndexUpgrade upgrade;
 
   /// Has two threads, so that a long compaction does not delay the other work.
   private final ScheduledExecutorService maintenance =
@@ -102,7 +103,7 @@ public final class RocksStore implements Store {
     this.database = database;
     this.codecs = codecs;
     this.recoveredState = recoveredState;
-    this.index = new IndexTable(database);
+    this.index = new IndexTable(database, directory);
     this.log = new ChangeLogTable(database, codecs);
     this.mark = new DamageMark(directory);
     this.reclaimer = new SpaceReclaimer(database);
@@ -113,6 +114,7 @@ public final class RocksStore implements Store {
     this.cache = cache;
     this.reader =
         new RegisterReader(database, codecs, index, mark, cache, recoveredState.damaged());
+    this.upgrade = new IndexUpgrade(database, index, reader);
     this.writes = new WriteCounter(recoveredState.writes());
   }
 
@@ -169,6 +171,7 @@ public final class RocksStore implements Store {
       store.repeat(CHECK_PERIOD, store::check);
       store.repeat(SpaceReclaimer.PERIOD, store.reclaimer::run);
       store.repeat(TableVerifier.PERIOD, store.verifier::run);
+      store.repeat(IndexUpgrade.PERIOD, store.upgrade::run);
       return store;
     } catch (RocksDBException | IOException | RuntimeException failure) {
       database.close();
@@ -222,15 +225,13 @@ public final class RocksStore implements Store {
   @Override
   public void commit(List<Write> group, boolean durable) throws IOException {
     diskSpaceGuard.check();
+    raiseVersion(group);
     try (WriteBatch batch = new WriteBatch()) {
       for (Write write : group) {
         if (readsStore(write)) {
           log.flush(batch);
           database.write(batch, false);
           batch.clear();
-        }
-        if (write instanceof Write.OfMap(MapWrite ofMap)) {
-          directory.raiseVersion(ofMap.version());
         }
         put(batch, write);
         writes.add(write);
@@ -249,6 +250,16 @@ public final class RocksStore implements Store {
     }
   }
 
+  /// The version rises before any write of the group is prepared. Otherwise the [IndexUpgrade]
+  /// could begin while a batch without sizes has yet to be written.
+  private void raiseVersion(List<Write> group) throws IOException {
+    for (Write write : group) {
+      if (write instanceof Write.OfMap(MapWrite ofMap)) {
+        directory.raiseVersion(ofMap.version());
+      }
+    }
+  }
+
   @Override
   public void sync() throws IOException {
     try {
@@ -264,8 +275,7 @@ public final class RocksStore implements Store {
   private static boolean readsStore(Write write) {
     return switch (write) {
       case Write.OfRegister(RegisterWrite.ReplicasChanged(_, var erased)) -> !erased.isEmpty();
-      case Write.OfRegister(RegisterWrite.SetAside _), Write.OfSnapshot(SnapshotWrite.Freeze _) ->
-          true;
+      case Write.OfRegister(RegisterWrite.SetAside _), Write.OfView(ViewWrite.Freeze _) -> true;
       default -> false;
     };
   }
@@ -374,8 +384,8 @@ public final class RocksStore implements Store {
   private void put(WriteBatch batch, Write write) throws RocksDBException, IOException {
     switch (write) {
       case Write.OfRegister(RegisterWrite change) -> put(batch, change);
-      case Write.OfSnapshot(SnapshotWrite.Freeze(long part)) -> reader.freeze(part);
-      case Write.OfSnapshot(SnapshotWrite.Discard(long part)) -> reader.discard(part);
+      case Write.OfView(ViewWrite.Freeze(long view)) -> reader.freeze(view);
+      case Write.OfView(ViewWrite.Discard(long view)) -> reader.discard(view);
       case Write.OfLog(var head) -> log.put(batch, head);
       case Write.AtStop(var saved) ->
           batch.put(database.node(), NodeStateTable.SAVED, codecs.saved().encode().apply(saved));

@@ -34,7 +34,7 @@ import org.rocksdb.RocksIterator;
 /// | the identity | cluster, node and run exist; votes and map can be decoded |
 /// | each register | it can be decoded; accepted is not above promised and has a record |
 /// | each key | it is in its partition, by the cluster map |
-/// | the index | it has all keys with a value, and when they expire; of others only deleted ones |
+/// | the index | it has all keys with a value, their sizes, and when they expire; of others only deleted ones |
 /// | each table | its checksums are correct |
 public final class StoreCheck {
 
@@ -215,8 +215,20 @@ public final class StoreCheck {
         // that.
       }
     }
+    checkSize(key, expected);
     if (expected.expiresAtMillis() != 0) {
       requireRow(partition, key, IndexTable.expiryRow(new Expiry(expected.expiresAtMillis(), key)));
+    }
+  }
+
+  /// A row from before the [IndexUpgrade] has no size, and is never counted.
+  private void checkSize(Key key, Indexed expected) {
+    int size =
+        read(IndexTable.keyRow(key))
+            .map(row -> IndexTable.sizeOf(ByteBuffer.wrap(row)))
+            .orElse(Indexed.UNKNOWN_SIZE);
+    if (size != Indexed.UNKNOWN_SIZE && size != expected.size()) {
+      report("the index has a wrong size for key '" + key + "'");
     }
   }
 
@@ -229,12 +241,15 @@ public final class StoreCheck {
   }
 
   private boolean hasRow(int partition, byte... row) {
+    return read(row).filter(found -> IndexTable.partitionOf(found) == partition).isPresent();
+  }
+
+  private Optional<byte[]> read(byte... row) {
     try {
-      byte[] found = database.db().get(database.index(), row);
-      return found != null && IndexTable.partitionOf(found) == partition;
+      return Optional.ofNullable(database.db().get(database.index(), row));
     } catch (RocksDBException failure) {
       report("the index cannot be read: " + failure.getMessage());
-      return false;
+      return Optional.empty();
     }
   }
 

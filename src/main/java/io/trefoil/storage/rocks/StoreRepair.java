@@ -58,11 +58,16 @@ final class StoreRepair {
 
   private long stepBytes;
 
-  private StoreRepair(RocksDatabase from, RocksDatabase to, StoreCodecs codecs, WriteBatch batch) {
+  private StoreRepair(
+      RocksDatabase from,
+      RocksDatabase to,
+      StoreCodecs codecs,
+      IndexTable index,
+      WriteBatch batch) {
     this.from = from;
     this.to = to;
     this.codecs = codecs;
-    this.index = new IndexTable(to);
+    this.index = index;
     this.batch = batch;
     from.db().getLiveFilesMetaData().stream()
         .filter(table -> Arrays.equals(table.columnFamilyName(), RocksDB.DEFAULT_COLUMN_FAMILY))
@@ -122,7 +127,7 @@ final class StoreRepair {
     try (RocksDatabase from = RocksDatabase.openDamaged(old, watermarkIn(old, directory));
         RocksDatabase to = RocksDatabase.open(directory, memoryBytes);
         WriteBatch batch = new WriteBatch()) {
-      var repair = new StoreRepair(from, to, codecs, batch);
+      var repair = new StoreRepair(from, to, codecs, new IndexTable(to, directory), batch);
       repair.copyNodeState();
       repair.copyReplicas();
       return repair.damaged.size();

@@ -1,6 +1,7 @@
 package io.trefoil.wire.codec;
 
 import static io.trefoil.wire.codec.UndecodableException.unless;
+import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.CHECKSUMS_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.CLOSE_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.DIGEST_FIELD_NUMBER;
 import static io.trefoil.wire.proto.SnapshotProto.SnapshotMessage.DROP_FIELD_NUMBER;
@@ -22,6 +23,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Checksums;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.CloseSnapshot;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Digest;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Drop;
@@ -37,6 +39,7 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotPart;
 import io.trefoil.wire.proto.SnapshotProto.FetchPart;
 import io.trefoil.wire.proto.SnapshotProto.LocateParts;
+import io.trefoil.wire.proto.SnapshotProto.PartChecksums;
 import io.trefoil.wire.proto.SnapshotProto.PartDigest;
 import io.trefoil.wire.proto.SnapshotProto.PartEntry;
 import io.trefoil.wire.proto.SnapshotProto.PartNumber;
@@ -45,7 +48,9 @@ import io.trefoil.wire.proto.SnapshotProto.PartPlace;
 import io.trefoil.wire.proto.SnapshotProto.PartsLocated;
 import io.trefoil.wire.proto.SnapshotProto.PauseVotes;
 import io.trefoil.wire.proto.SnapshotProto.VotesPaused;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Encodes and decodes the messages of snapshots.
@@ -76,6 +81,7 @@ public final class SnapshotCodec {
         end.ifPresent(key -> out.key(PartDigest.END_FIELD_NUMBER, key));
       }
       case Records records -> write(out, records);
+      case Checksums checksums -> write(out, checksums);
       case Kept _, CloseSnapshot _, Gone _ -> {
         // These have only their number.
       }
@@ -97,6 +103,7 @@ public final class SnapshotCodec {
       case Digest _ -> DIGEST_FIELD_NUMBER;
       case CloseSnapshot _ -> CLOSE_FIELD_NUMBER;
       case Gone _ -> GONE_FIELD_NUMBER;
+      case Checksums _ -> CHECKSUMS_FIELD_NUMBER;
     };
   }
 
@@ -105,7 +112,7 @@ public final class SnapshotCodec {
   /// @throws UndecodableException if it is invalid, or of a kind that only a newer version knows
   public static SnapshotMessage decode(ProtoReader in) throws UndecodableException {
     long number = in.varint(NUMBER_FIELD_NUMBER);
-    int field = in.oneof(PAUSE_FIELD_NUMBER, DIGEST_FIELD_NUMBER);
+    int field = in.oneof(PAUSE_FIELD_NUMBER, CHECKSUMS_FIELD_NUMBER);
     ProtoReader body = in.message(field);
     return switch (field) {
       case PAUSE_FIELD_NUMBER ->
@@ -133,6 +140,7 @@ public final class SnapshotCodec {
               body.repeated(PartPage.ENTRIES_FIELD_NUMBER, SnapshotCodec::entry),
               ModelCodec.optionalKey(body, PartPage.END_FIELD_NUMBER));
       case CLOSE_FIELD_NUMBER -> new CloseSnapshot(number);
+      case CHECKSUMS_FIELD_NUMBER -> checksums(body, number);
       case GONE_FIELD_NUMBER -> new Gone(number);
       default -> throw UndecodableException.newer();
     };
@@ -152,6 +160,29 @@ public final class SnapshotCodec {
         ModelCodec.partitions(in.uint32s(VotesPaused.DAMAGED_FIELD_NUMBER)));
   }
 
+  private static void write(ProtoWriter out, Checksums checksums) {
+    Map<Integer, Long> hashes = checksums.hashes();
+    out.varint(PartChecksums.PART_FIELD_NUMBER, checksums.part());
+    out.uint32s(
+        PartChecksums.PARTITIONS_FIELD_NUMBER, List.copyOf(hashes.keySet()), Integer::intValue);
+    out.fixed64s(
+        PartChecksums.HASHES_FIELD_NUMBER,
+        hashes.values().stream().mapToLong(Long::longValue).toArray());
+  }
+
+  private static Checksums checksums(ProtoReader in, long number) throws UndecodableException {
+    long part = in.varint(PartChecksums.PART_FIELD_NUMBER);
+    List<Integer> partitions =
+        ModelCodec.partitions(in.uint32s(PartChecksums.PARTITIONS_FIELD_NUMBER));
+    long[] values = in.fixed64s(PartChecksums.HASHES_FIELD_NUMBER);
+    unless(values.length == partitions.size(), "hashes");
+    Map<Integer, Long> hashes = new LinkedHashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      hashes.put(partitions.get(i), values[i]);
+    }
+    return new Checksums(number, part, hashes);
+  }
+
   private static void write(ProtoWriter out, Located located) {
     out.varint(PartsLocated.WALL_MILLIS_FIELD_NUMBER, located.wallMillis());
     for (SnapshotPart part : located.parts()) {
@@ -160,13 +191,14 @@ public final class SnapshotCodec {
       out.varint(PartPlace.PART_FIELD_NUMBER, part.number());
       out.end(each);
     }
+    out.bool(PartsLocated.ARE_EQUAL_FIELD_NUMBER, located.areEqual());
   }
 
   private static Located located(ProtoReader in, long number) throws UndecodableException {
     long wallMillis = ModelCodec.millis(in.varint(PartsLocated.WALL_MILLIS_FIELD_NUMBER));
     List<SnapshotPart> parts = in.repeated(PartsLocated.PARTS_FIELD_NUMBER, SnapshotCodec::part);
     unless(!parts.isEmpty(), "parts");
-    return new Located(number, wallMillis, parts);
+    return new Located(number, wallMillis, parts, in.bool(PartsLocated.ARE_EQUAL_FIELD_NUMBER));
   }
 
   private static SnapshotPart part(ProtoReader in) throws UndecodableException {

@@ -14,6 +14,7 @@ import io.trefoil.core.model.Ballot;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
 import io.trefoil.core.stabilization.protocol.StabilizationMessage;
@@ -34,6 +35,7 @@ import io.trefoil.wire.proto.StabilizationProto.FetchPage;
 import io.trefoil.wire.proto.StabilizationProto.ReplicaFingerprint;
 import io.trefoil.wire.proto.StorageProto;
 import io.trefoil.wire.proto.StorageProto.SavedReplica;
+import io.trefoil.wire.proto.StorageProto.SavedTotals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -270,6 +272,11 @@ public final class StabilizationCodec {
       out.varint(SavedReplica.BYTES_FIELD_NUMBER, replica.bytes());
       encodeKeys(out, SavedReplica.SUSPECTS_FIELD_NUMBER, replica.suspects());
       out.varint(SavedReplica.LOOSE_FIELD_NUMBER, replica.loose());
+      int totals = out.begin(SavedReplica.TOTALS_FIELD_NUMBER);
+      out.varint(SavedTotals.KEYS_FIELD_NUMBER, replica.totals().keys());
+      out.varint(SavedTotals.BYTES_FIELD_NUMBER, replica.totals().bytes());
+      out.varint(SavedTotals.LOCKS_FIELD_NUMBER, replica.totals().locks());
+      out.end(totals);
       out.end(each);
     }
   }
@@ -279,11 +286,17 @@ public final class StabilizationCodec {
     return new SavedReplicas(
         in.varint(StorageProto.SavedReplicas.RUN_FIELD_NUMBER),
         in.sint32(StorageProto.SavedReplicas.LAST_SCRUBBED_FIELD_NUMBER),
-        in.repeated(
-            StorageProto.SavedReplicas.REPLICAS_FIELD_NUMBER, StabilizationCodec::savedReplica));
+        in
+            .repeated(
+                StorageProto.SavedReplicas.REPLICAS_FIELD_NUMBER, StabilizationCodec::savedReplica)
+            .stream()
+            .flatMap(Optional::stream)
+            .toList());
   }
 
-  private static SavedReplicas.Entry savedReplica(ProtoReader in) throws UndecodableException {
+  /// Empty if an older release has saved it. Its totals are unknown, not zero.
+  private static Optional<SavedReplicas.Entry> savedReplica(ProtoReader in)
+      throws UndecodableException {
     int partition = ModelCodec.partition(in.uint32(SavedReplica.PARTITION_FIELD_NUMBER));
     long epoch = ModelCodec.epoch(in.varint(SavedReplica.EPOCH_FIELD_NUMBER));
     BucketSums sums = sums(in.fixed64s(SavedReplica.SUMS_FIELD_NUMBER));
@@ -291,15 +304,25 @@ public final class StabilizationCodec {
     long bytes = in.varint(SavedReplica.BYTES_FIELD_NUMBER);
     List<Key> suspects = keys(in, SavedReplica.SUSPECTS_FIELD_NUMBER, Integer.MAX_VALUE);
     long loose = in.varint(SavedReplica.LOOSE_FIELD_NUMBER);
-    return new SavedReplicas.Entry(partition, epoch, sums, loose, keys, bytes, suspects);
+    return in.optional(SavedReplica.TOTALS_FIELD_NUMBER, StabilizationCodec::totals)
+        .map(
+            totals ->
+                new SavedReplicas.Entry(
+                    partition, epoch, sums, loose, totals, keys, bytes, suspects));
+  }
+
+  private static KeyTotals totals(ProtoReader in) throws UndecodableException {
+    return new KeyTotals(
+        in.varint(SavedTotals.KEYS_FIELD_NUMBER),
+        in.varint(SavedTotals.BYTES_FIELD_NUMBER),
+        in.varint(SavedTotals.LOCKS_FIELD_NUMBER));
   }
 
   private static void encodeKeys(ProtoWriter out, int field, List<Key> keys) {
     keys.forEach(key -> out.key(field, key));
   }
 
-  private static List<Key> keys(ProtoReader in, int field, int maxCount)
-      throws UndecodableException {
+  static List<Key> keys(ProtoReader in, int field, int maxCount) throws UndecodableException {
     List<Key> keys = new ArrayList<>();
     while (in.has(field)) {
       unless(keys.size() < maxCount, "keys");

@@ -1,14 +1,39 @@
 package io.trefoil.wire.codec;
 
+import io.trefoil.core.listing.protocol.ListingMessage.Count;
 import io.trefoil.core.listing.protocol.ListingMessage.Summaries;
 import io.trefoil.core.listing.protocol.ListingMessage.Summarize;
 import io.trefoil.core.listing.protocol.ListingMessage.Summary;
+import io.trefoil.core.model.table.CountedKeys;
+import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.wire.proto.ListingProto;
 
 /// Encodes and decodes the messages by which keys are counted.
 final class SummaryCodec {
 
   private SummaryCodec() {}
+
+  static void encode(ProtoWriter out, int field, Count question) {
+    int message = out.begin(field);
+    out.varint(ListingProto.Count.EPOCH_FIELD_NUMBER, question.epoch());
+    out.bool(ListingProto.Count.HAS_PLAIN_FIELD_NUMBER, question.keys().hasPlain());
+    out.string(ListingProto.Count.LOWER_FIELD_NUMBER, question.keys().scanned().lower());
+    out.string(ListingProto.Count.UPPER_FIELD_NUMBER, question.keys().scanned().upper());
+    out.varint(ListingProto.Count.WALL_MILLIS_FIELD_NUMBER, question.wallMillis());
+    out.end(message);
+  }
+
+  static Count count(ProtoReader in, long number) throws UndecodableException {
+    return new Count(
+        number,
+        ModelCodec.epoch(in.varint(ListingProto.Count.EPOCH_FIELD_NUMBER)),
+        new CountedKeys(
+            in.bool(ListingProto.Count.HAS_PLAIN_FIELD_NUMBER),
+            new KeyRange.Interval(
+                in.string(ListingProto.Count.LOWER_FIELD_NUMBER),
+                in.string(ListingProto.Count.UPPER_FIELD_NUMBER))),
+        ModelCodec.millis(in.varint(ListingProto.Count.WALL_MILLIS_FIELD_NUMBER)));
+  }
 
   static void encode(ProtoWriter out, int field, Summarize question) {
     int message = out.begin(field);
@@ -39,12 +64,16 @@ final class SummaryCodec {
       out.fixed64(ListingProto.Summary.HASH_FIELD_NUMBER, summary.hash());
       out.end(each);
     }
+    answer.expired().forEach(key -> out.key(ListingProto.Summaries.EXPIRED_FIELD_NUMBER, key));
     out.end(message);
   }
 
   static Summaries summaries(ProtoReader in, long number) throws UndecodableException {
     return new Summaries(
-        number, in.repeated(ListingProto.Summaries.SUMMARIES_FIELD_NUMBER, SummaryCodec::summary));
+        number,
+        in.repeated(ListingProto.Summaries.SUMMARIES_FIELD_NUMBER, SummaryCodec::summary),
+        StabilizationCodec.keys(
+            in, ListingProto.Summaries.EXPIRED_FIELD_NUMBER, Integer.MAX_VALUE));
   }
 
   private static Summary summary(ProtoReader in) throws UndecodableException {

@@ -29,7 +29,7 @@ import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.ValueSummary;
-import io.trefoil.core.operation.CountRequest;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.operation.ListRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.ring.ReplicaSet;
@@ -167,10 +167,11 @@ class ListingMachineTest {
     var machine = net.site(4).boot();
     List<Duration> pauses = new ArrayList<>();
     List<ListingAlarm> alarms = new ArrayList<>();
-    Sink<ListingMessage, ListingAlarm, Void> out =
+    Sink<ListingMessage, ListingAlarm, ViewWrite> out =
         effect -> {
           if (effect
-              instanceof Effect.Wake<ListingMessage, ListingAlarm, Void>(var alarm, var after)) {
+              instanceof
+              Effect.Wake<ListingMessage, ListingAlarm, ViewWrite>(var alarm, var after)) {
             alarms.add(alarm);
             pauses.add(after);
           }
@@ -216,59 +217,6 @@ class ListingMachineTest {
     net.site(3).crash();
     List<ListedKey> keys = list(ALL, Optional.empty(), 10).keys();
     assertEquals(List.of(ListedKey.disputed(new Key("a"))), keys);
-  }
-
-  @Test
-  void aCountHasTheValuesOfItsRangeOnWhichAQuorumAgrees() {
-    var large = new Record(new Version(ballot(1)), Optional.of(Value.of(new byte[100_000])), 0);
-    for (int i = 10; i < 50; i++) {
-      hold("b" + i, Register.accepting(ballot(1), large), 1, 2);
-    }
-    for (String key : List.of("a", "z", HiddenKeys.of("x").text())) {
-      hold(key, value(1), 1, 2, 3);
-    }
-    hold("deleted", tombstone(1), 1, 2, 3);
-    hold("promised", Register.EMPTY.promising(ballot(1)), 1);
-    assertEquals(new Outcome.Counted(40, 40 * 100_003, List.of()), count());
-  }
-
-  @Test
-  void aCountLeavesOutThePartitionsThatOnlyAReadCanSettle() {
-    hold("missed", value(1), 2, 3);
-    assertEquals(uncounted("missed"), count());
-    hold("missed", expiring(2, MachineNetwork.WALL_MILLIS), 1, 2, 3);
-    assertEquals(uncounted("missed"), count());
-    hold("missed", value(3), 1, 2, 3);
-    net.site(1).damaged.add(TableNetwork.PARTITIONS.of(new Key("missed")));
-    assertEquals(uncounted("missed"), count());
-  }
-
-  @Test
-  void aCountTrustsNoVoterWithoutALeaseOrWithAnotherMap() {
-    var nothing = new Outcome.Counted(0, 0, List.of(0, 1, 2, 3));
-    net.site(1).mayVote = false;
-    assertEquals(nothing, count());
-    net.site(1).mayVote = true;
-    net.site(1).learn(2, VOTERS);
-    assertEquals(nothing, count());
-  }
-
-  @RuleTest(Rule.SUMMARIZE_DELETIONS)
-  void aDeletionThatOneVoterAloneHoldsIsNotCounted(Set<Rule> rules) {
-    restartWith(rules);
-    hold("b", tombstone(2), 1);
-    hold("b", value(1), 3);
-    assertEquals(uncounted("b"), count());
-  }
-
-  private static Outcome uncounted(String key) {
-    return new Outcome.Counted(0, 0, List.of(TableNetwork.PARTITIONS.of(new Key(key))));
-  }
-
-  private Outcome count() {
-    net.site(4).take(new Input.Asked<>(++number, new CountRequest(0, 4, new Key("a"), "z", 4_000)));
-    net.run(5_000);
-    return net.outcome(number).orElseThrow();
   }
 
   @RuleTest(Rule.LIST_BY_QUORUM)
@@ -429,7 +377,7 @@ class ListingMachineTest {
   @Test
   void aVoterReadsForOnlySoManyQuestionsAtOnce() {
     var machine = net.site(1).boot();
-    List<Effect<ListingMessage, ListingAlarm, Void>> effects = new ArrayList<>();
+    List<Effect<ListingMessage, ListingAlarm, ViewWrite>> effects = new ArrayList<>();
     for (int asked = 1; asked <= 33; asked++) {
       var question = new ListingMessage.ListKeys(asked, ALL, Optional.empty(), 10);
       machine.on(new Input.Heard<>(net.site(4).peer(), question), new Now(0, 0), effects::add);
@@ -482,21 +430,21 @@ class ListingMachineTest {
     return ListedKey.of(new Key(key), value(draw).record().orElseThrow());
   }
 
-  private static Ballot ballot(long draw) {
+  static Ballot ballot(long draw) {
     return new Ballot(1, HybridTimestamp.ofMillis(draw), new NodeId(1), draw);
   }
 
-  private static Register value(long draw) {
+  static Register value(long draw) {
     return expiring(draw, 0);
   }
 
-  private static Register expiring(long draw, long atMillis) {
+  static Register expiring(long draw, long atMillis) {
     var record =
         new Record(new Version(ballot(draw)), Optional.of(Value.of(new byte[] {1})), atMillis);
     return Register.accepting(ballot(draw), record);
   }
 
-  private static Register tombstone(long draw) {
+  static Register tombstone(long draw) {
     return Register.accepting(ballot(draw), Record.tombstone(new Version(ballot(draw))));
   }
 }

@@ -3,12 +3,13 @@ package io.trefoil.core.listing;
 import io.trefoil.core.clock.HybridClock;
 import io.trefoil.core.listing.protocol.ListingAlarm;
 import io.trefoil.core.listing.protocol.ListingMessage;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.operation.Outcome;
 import java.util.Optional;
 
 /// Listing machines with registers in memory, four partitions, and links between them.
 final class ListingNetwork
-    extends TableNetwork<ListingMessage, ListingAlarm, Void, ListingMachine> {
+    extends TableNetwork<ListingMessage, ListingAlarm, ViewWrite, ListingMachine> {
 
   ListingNetwork(long seed, int nodes) {
     super(seed, nodes);
@@ -33,7 +34,7 @@ final class ListingNetwork
 
     @Override
     protected ListingMachine boot() {
-      return new ListingMachine(id, runs, this, this, new HybridClock(id, runs), rules);
+      return new ListingMachine(runs, this, this, this, new HybridClock(id, runs), rules);
     }
   }
 }

@@ -15,7 +15,10 @@ import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.KeyTotals;
+import io.trefoil.core.register.protocol.ReplicaChecksums;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import io.trefoil.core.ring.Partitions;
 import io.trefoil.core.ring.ReplicaSet;
@@ -63,11 +66,29 @@ public abstract class TableNetwork<M, A, W, X extends Machine<M, A, W>>
   }
 
   /// One node: its registers outlive its process.
-  public abstract class TableHost extends Host implements ClusterDirectory, ReplicaDamage {
+  public abstract class TableHost extends Host
+      implements ClusterDirectory, ReplicaDamage, ReplicaChecksums {
     public final RegisterTable disk = new RegisterTable();
     public final SortedSet<Integer> damaged = new TreeSet<>();
     public final Set<Integer> unreadable = new TreeSet<>();
     public boolean mayVote = true;
+    public int version = ClusterVersion.NEWEST;
+    public int views;
+
+    /// How many registers the scans have returned.
+    public int registersRead;
+
+    /// False after a crash, or once the disk is distrusted.
+    public boolean knowsChecksums = true;
+
+    /// Whether scans wait in [#scans] until the test runs them.
+    public boolean isDiskSlow;
+
+    public final List<Runnable> scans = new ArrayList<>();
+
+    /// What the node believes that it has written.
+    private final RegisterTable written = new RegisterTable();
+
     private long epoch;
     private Optional<ReplicaSet> voters = Optional.empty();
 
@@ -77,6 +98,7 @@ public abstract class TableNetwork<M, A, W, X extends Machine<M, A, W>>
 
     public void put(String key, Register register) {
       disk.put(partitionOf(new Key(key)), new Key(key), register);
+      written.put(partitionOf(new Key(key)), new Key(key), register);
     }
 
     public void learn(long mapEpoch, ReplicaSet set) {
@@ -93,7 +115,42 @@ public abstract class TableNetwork<M, A, W, X extends Machine<M, A, W>>
         return new Input.Unreadable<>(scan.requestId(), found.get());
       }
       ScanPage page = disk.page(scan.selection(), damaged, scan.maxBytes());
-      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
+      registersRead += page.registers().size();
+      return new Input.Scanned<>(scan.requestId(), page);
+    }
+
+    /// Tests write registers directly, so a view is frozen at once, too.
+    @Override
+    protected void perform(Effect<M, A, W> effect) {
+      switch (effect) {
+        case Effect.Persist(_, ViewWrite.Freeze(long view)) -> {
+          disk.freeze(view);
+          views++;
+        }
+        case Effect.Persist(_, ViewWrite.Discard(long view)) -> {
+          disk.discard(view);
+          views--;
+        }
+        case Effect.Scan<?, ?, ?> _ when isDiskSlow -> scans.add(() -> super.perform(effect));
+        case Effect<?, ?, ?> _ -> super.perform(effect);
+      }
+    }
+
+    @Override
+    public Optional<Checksum> checksum(int partition) {
+      long hash = 0;
+      KeyTotals totals = KeyTotals.NONE;
+      for (var each : written.partition(partition).entrySet()) {
+        hash += ReplicaChecksums.hashOf(each.getKey(), each.getValue(), epoch);
+        totals = totals.plus(each.getKey(), each.getValue(), 1);
+      }
+      return Optional.of(new Checksum(hash, epoch, totals))
+          .filter(_ -> knowsChecksums && !damaged.contains(partition));
+    }
+
+    @Override
+    public void distrustDisk() {
+      knowsChecksums = false;
     }
 
     @Override
@@ -118,7 +175,7 @@ public abstract class TableNetwork<M, A, W, X extends Machine<M, A, W>>
 
     @Override
     public int version() {
-      return ClusterVersion.NEWEST;
+      return version;
     }
 
     @Override

@@ -328,7 +328,7 @@ final class RegisterNetwork extends PulsedNetwork {
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Scan<RegisterMessage, RegisterAlarm, RegisterWrite> scan) {
       ScanPage page = disk.page(scan.selection(), Collections.emptySet(), scan.maxBytes());
-      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
+      return new Input.Scanned<>(scan.requestId(), page);
     }
 
     @Override

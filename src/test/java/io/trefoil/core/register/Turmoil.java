@@ -18,6 +18,7 @@ import io.trefoil.core.model.StoredOutcome;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.Value;
 import io.trefoil.core.model.Version;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.operation.Condition;
 import io.trefoil.core.operation.Consistency;
 import io.trefoil.core.operation.Operation;
@@ -412,7 +413,7 @@ final class Turmoil extends PulsedNetwork {
     @Override
     protected Input<RegisterMessage, RegisterAlarm> read(
         Effect.Scan<RegisterMessage, RegisterAlarm, RegisterWrite> scan) {
-      return new Input.Scanned<>(scan.requestId(), List.of(), true);
+      return new Input.Scanned<>(scan.requestId(), new ScanPage(List.of(), true));
     }
 
     void ask() {

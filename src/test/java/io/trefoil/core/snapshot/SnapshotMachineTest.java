@@ -383,6 +383,69 @@ class SnapshotMachineTest {
   }
 
   @Test
+  void equalPartsAreReadFromOneHolder() {
+    IntStream.range(0, 3_000).forEach(i -> put("k" + i, value("1"), 1, 2, 3));
+
+    assertEquals(3_000, read(idOf(take())).size());
+
+    assertEquals(3_000, registersRead());
+  }
+
+  @RuleTest(Rule.SEND_ALONE_IF_EQUAL)
+  void whatTheFirstHolderHasMissedIsInTheSnapshot(Set<Rule> rules) {
+    start(rules);
+    put("k", value("1"), 2, 3);
+    assertEquals(Map.of("k", "1"), read(idOf(take())));
+  }
+
+  @Test
+  void unknownChecksumsAreNotEqual() {
+    put("k", value("1"), 2, 3);
+    IntStream.of(1, 2, 3).forEach(node -> network.site(node).knowsChecksums = false);
+    assertEquals(Map.of("k", "1"), read(idOf(take())));
+  }
+
+  /// The partition takes several pages, and the loss is on the first.
+  @RuleTest(Rule.VERIFY_WHAT_IS_SENT)
+  void whatOneDiskHasLostSilentlyIsInTheNextSnapshot(Set<Rule> rules) {
+    start(rules);
+    IntStream.range(0, 40).forEach(i -> put("k" + i, value("v".repeat(200_000)), 1, 2, 3));
+    var lost = new Key("k0");
+    network.site(1).disk.remove(SnapshotNetwork.PARTITIONS.of(lost), lost);
+
+    Outcome last = ask(new SnapshotRequest.Read(idOf(take()), ""));
+    while (last instanceof Outcome.SnapshotPage(_, var rest) && rest.isPresent()) {
+      last = ask(rest.get());
+    }
+
+    assertEquals(NONE, last);
+    assertEquals(40, read(idOf(take())).size());
+  }
+
+  @Test
+  void aPrefixIsNotTakenFromOneDisk() {
+    put("k", value("1"), 1, 2, 3);
+    network.site(1).disk.remove(SnapshotNetwork.PARTITIONS.of(new Key("k")), new Key("k"));
+
+    Outcome page = ask(new SnapshotRequest.Read(idOf(take()), "k"));
+
+    assertEquals(
+        Set.of(new Key("k")),
+        assertInstanceOf(Outcome.SnapshotPage.class, page).records().keySet());
+  }
+
+  @Test
+  void aPageThatIsReadAgainIsHashedOnce() {
+    IntStream.range(0, 40).forEach(i -> put("k" + i, value("v".repeat(200_000)), 1, 2, 3));
+    SnapshotId id = idOf(take());
+    assertEquals(read(id), read(id));
+  }
+
+  private int registersRead() {
+    return IntStream.of(1, 2, 3).map(node -> network.site(node).registersRead).sum();
+  }
+
+  @Test
   void aReaderRepeatsLostQuestionsAndThenWaitsForNoTimer() {
     put("k", value("1"), 1, 2, 3);
     beginPage(idOf(take()));

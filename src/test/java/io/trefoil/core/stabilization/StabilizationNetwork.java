@@ -264,7 +264,7 @@ public final class StabilizationNetwork
       var rows = new RegisterTable();
       held(partition).forEach((key, register) -> rows.put(partition, key, register));
       ScanPage page = rows.page(scan.selection(), Set.of(), scan.maxBytes());
-      return new Input.Scanned<>(scan.requestId(), page.registers(), page.last());
+      return new Input.Scanned<>(scan.requestId(), page);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trefoil.core.machine.Effect;
 import io.trefoil.core.machine.Input;
 import io.trefoil.core.model.Ballot;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.StabilizationAlarm;
@@ -38,7 +39,7 @@ class WaitingQuestionsTest {
     while (!effects.isEmpty()) {
       switch (effects.removeFirst()) {
         case Effect.Scan<?, ?, ?> scan ->
-            take(new Input.Scanned<>(scan.requestId(), List.of(), true));
+            take(new Input.Scanned<>(scan.requestId(), new ScanPage(List.of(), true)));
         case Effect.Send<?, ?, ?> send when send.message() instanceof Compared -> answers++;
         default -> {
           // Alarms and other messages do not matter here.

@@ -15,6 +15,7 @@ import io.trefoil.core.map.protocol.MapAlarm;
 import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
+import io.trefoil.core.model.table.ScanPage;
 import io.trefoil.core.node.Alarm;
 import io.trefoil.core.node.Envelope;
 import io.trefoil.core.node.Write;
@@ -98,7 +99,7 @@ class NodeHostTest {
           case Input.Persisted(var requestId) -> "persisted " + requestId;
           case Input.Fetched(var requestId, var register) ->
               "fetched " + requestId + " " + register;
-          case Input.Scanned(var requestId, var registers, var last) ->
+          case Input.Scanned(var requestId, ScanPage(var registers, var last, _)) ->
               "scanned " + requestId + " " + registers.size() + " " + last;
           case Input.Unreadable(var requestId, _) -> "unreadable " + requestId;
           case Input.Asked(var number, _, _) -> "asked " + number;

@@ -14,10 +14,10 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.LogHead;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.node.RecoveredState;
 import io.trefoil.core.node.Write;
 import io.trefoil.core.register.protocol.RegisterWrite;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import io.trefoil.runtime.host.WireStoreCodecs;
 import io.trefoil.storage.DamagedRegisterException;
 import io.trefoil.storage.DataDirectory;
@@ -142,7 +142,7 @@ class StoreRepairTest {
   void aDamagedBlockIsNotTheEndOfItsPartition(boolean isInSnapshot) throws Exception {
     FileDamage.BIT_IN_THE_MIDDLE.applyTo(table("default"));
     RocksStore store = filled.reopen();
-    store.commit(List.of(new Write.OfSnapshot(new SnapshotWrite.Freeze(1))), false);
+    store.commit(List.of(new Write.OfView(new ViewWrite.Freeze(1))), false);
     List<Integer> damaged = new ArrayList<>();
 
     for (int partition = 0; partition < FilledStore.PARTITIONS; partition++) {

@@ -1,5 +1,6 @@
 package io.trefoil.client.http;
 
+import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
@@ -31,7 +32,11 @@ final class Exchange {
    */
   private static final long FRESH_NANOS = Duration.ofMillis(20).toNanos();
 
+  /** The first buffer for a body of unknown length. */
   private static final int PART_BYTES = 16 << 10;
+
+  /** An announced length is trusted up to this size. A longer body grows as it arrives. */
+  private static final int TRUSTED_BYTES = 2 << 20;
 
   /** Receives the lines of a stream. */
   interface Lines {
@@ -44,7 +49,11 @@ final class Exchange {
   private final Nodes nodes;
   private final Node node;
   private final HttpCall call;
-  private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+  /** Has the first {@link #received} bytes of the body. */
+  private byte[] body = {};
+
+  private int received;
   private List<String> credentials = List.of();
   private @Nullable ClassicHttpResponse head;
   private @Nullable IOException failure;
@@ -105,7 +114,7 @@ final class Exchange {
       head = null;
       failure = null;
       isComplete = false;
-      body.reset();
+      received = 0;
       return proceed(millis, lines, false);
     } finally {
       close();
@@ -131,7 +140,7 @@ final class Exchange {
     if (!isComplete && !receive(millis, lines)) {
       throw new SocketTimeoutException();
     }
-    return new HttpReply(requireNonNull(head), body.toByteArray());
+    return new HttpReply(requireNonNull(head), received == body.length ? body : Arrays.copyOf(body, received));
   }
 
   private boolean sendOnIdleConnection() throws IOException {
@@ -188,9 +197,7 @@ final class Exchange {
         }
       }
       long length = response.getEntity() == null ? 0 : response.getEntity().getContentLength();
-      byte[] part = new byte[length >= 0 && length < PART_BYTES ? (int) length + 1 : PART_BYTES];
-      for (int count = in.read(part); count >= 0; count = in.read(part)) {
-        body.write(part, 0, count);
+      while (readPart(in, length)) {
         if (System.nanoTime() - deadline > 0) {
           return false;
         }
@@ -208,6 +215,24 @@ final class Exchange {
     } catch (HttpException | IllegalArgumentException malformed) {
       throw new IOException(malformed);
     }
+  }
+
+  /**
+   * Reads a part of the body, and returns false at its end.
+   *
+   * @param length negative if it is unknown
+   */
+  private boolean readPart(InputStream in, long length) throws IOException {
+    if (received == length) {
+      return false;
+    }
+    if (received == body.length) {
+      long first = length < 0 ? PART_BYTES : Math.min(length, TRUSTED_BYTES);
+      body = Arrays.copyOf(body, Math.toIntExact(Math.max(first, 2L * received)));
+    }
+    int count = in.read(body, received, body.length - received);
+    received += Math.max(0, count);
+    return count >= 0;
   }
 
   private ClassicHttpResponse receiveHead(Connection from) throws IOException, HttpException {

@@ -2,8 +2,10 @@ package io.trefoil.client.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ public final class HttpCall {
   private Duration nodeTime = Duration.ofSeconds(2);
   private Optional<List<String>> fields = Optional.empty();
   private Optional<Supplier<ObjectNode>> operation = Optional.empty();
+  private Optional<URI> preferred = Optional.empty();
 
   private HttpCall(String method, String path, byte[] body) {
     this.method = method;
@@ -173,6 +176,22 @@ public final class HttpCall {
     return call;
   }
 
+  /** Returns a copy that goes to this node first, unless the node has failed lately. */
+  public HttpCall preferring(URI endpoint) {
+    HttpCall call = repeated(repeat);
+    call.preferred = Optional.of(endpoint);
+    return call;
+  }
+
+  /** Moves the preferred node to the front. */
+  List<Node> reorder(List<Node> order) {
+    preferred.ifPresent(
+        endpoint ->
+            order.sort(
+                Comparator.comparing(node -> !node.endpoint.equals(endpoint) || node.isSuspect())));
+    return order;
+  }
+
   /**
    * Returns a copy that may share an HTTP request with other calls, if its value is small.
    *
@@ -216,6 +235,7 @@ public final class HttpCall {
     call.fields = fields;
     call.keys = keys;
     call.operation = operation;
+    call.preferred = preferred;
     call.repeat = rule;
     return call;
   }

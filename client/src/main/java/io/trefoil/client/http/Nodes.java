@@ -107,7 +107,7 @@ final class Nodes {
     this.current = all.get(0);
     this.credentials = credentials;
     this.wallClock = wallClock;
-    this.sessions = new Sessions(wallClock, System::nanoTime);
+    this.sessions = new Sessions(wallClock, System::nanoTime, threads);
     this.tls = tls;
   }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -21,9 +22,11 @@ import java.util.function.LongSupplier;
  *
  * <p>A process may be copied from a snapshot. If two copies sent the same Idempotency-Key, one
  * write would be taken for a retry, and acknowledged without being done. So the sessions get new
- * names after a second without writes, by the wall clock, which goes on while a snapshot rests.
- * Copies that begin sooner still differ in their numbers, which count nanoseconds. At worst, one
- * then supersedes a write of the other, whose outcome is reported as unknown.
+ * names when the process has stood still for a second, by the wall clock, which goes on while a
+ * snapshot rests. A pulse tells that from a second without writes, because each name costs every
+ * key that it writes a stored outcome. Copies that begin sooner still differ in their numbers,
+ * which count nanoseconds. At worst, one then supersedes a write of the other, whose outcome is
+ * reported as unknown.
  */
 final class Sessions {
   private static final long MAX_PAUSE_MILLIS = 1_000;
@@ -31,10 +34,13 @@ final class Sessions {
   /** Names are also replaced after a minute, so that copies share none for longer. */
   private static final long MAX_AGE_NANOS = 60_000_000_000L;
 
+  private static final long PULSE_MILLIS = MAX_PAUSE_MILLIS / 4;
+
   private final InstantSource wallClock;
   private final LongSupplier nanoTime;
+  private final Executor threads;
 
-  /** Empty before the first write. */
+  /** Empty if the next write must draw a new one. */
   @GuardedBy("this")
   private String prefix = "";
 
@@ -42,7 +48,10 @@ final class Sessions {
   private long drawnNanos;
 
   @GuardedBy("this")
-  private long lastWriteMillis;
+  private long lastPulseMillis;
+
+  @GuardedBy("this")
+  private boolean hasPulse;
 
   /** For each key with open writes, their sessions. */
   @GuardedBy("this")
@@ -51,7 +60,8 @@ final class Sessions {
   @GuardedBy("this")
   private long sequence;
 
-  Sessions(InstantSource wallClock, LongSupplier nanoTime) {
+  Sessions(InstantSource wallClock, LongSupplier nanoTime, Executor threads) {
+    this.threads = threads;
     this.nanoTime = nanoTime;
     this.wallClock = wallClock;
   }
@@ -80,18 +90,46 @@ final class Sessions {
 
   @GuardedBy("this")
   private String next(int session) {
-    long millis = wallClock.millis();
     long nanos = nanoTime.getAsLong();
-    if (prefix.isEmpty()
-        || Math.abs(millis - lastWriteMillis) >= MAX_PAUSE_MILLIS
-        || Math.abs(nanos - drawnNanos) >= MAX_AGE_NANOS) {
+    if (!isNameGood()) {
       prefix = "trefoil-session:" + UUID.randomUUID().toString().replace("-", "").substring(0, 26);
       drawnNanos = nanos;
       sequence = 0;
     }
-    lastWriteMillis = millis;
+    if (!hasPulse) {
+      hasPulse = true;
+      threads.execute(this::keepPulsing);
+    }
     sequence = Math.max(sequence + 1, nanos - drawnNanos);
     return prefix + "." + session + ":" + sequence;
+  }
+
+  /** Notes that the process runs, and gives up the name if it has stood still or is too old. */
+  @GuardedBy("this")
+  private boolean isNameGood() {
+    long millis = wallClock.millis();
+    if (Math.abs(millis - lastPulseMillis) >= MAX_PAUSE_MILLIS
+        || Math.abs(nanoTime.getAsLong() - drawnNanos) >= MAX_AGE_NANOS) {
+      prefix = "";
+    }
+    lastPulseMillis = millis;
+    return !prefix.isEmpty();
+  }
+
+  private void keepPulsing() {
+    try {
+      while (pulse()) {
+        Thread.sleep(PULSE_MILLIS);
+      }
+    } catch (InterruptedException closed) {
+      // The client is closed.
+    }
+  }
+
+  /** Returns whether the pulse must go on. It ends with the name. */
+  synchronized boolean pulse() {
+    hasPulse = isNameGood();
+    return hasPulse;
   }
 
   private synchronized void end(Collection<String> keys, int session) {

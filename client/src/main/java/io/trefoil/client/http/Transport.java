@@ -127,7 +127,8 @@ public final class Transport implements AutoCloseable {
    * write that {@link HttpCall#on names its keys} gets an Idempotency-Key if it has none.
    */
   public Answer send(HttpCall call) {
-    Failover failover = failover(call.keys(), Optional.empty());
+    List<Node> order = call.reorder(nodes.order(call.keys(), policy.isBulk()));
+    var failover = new Failover(nodes, order, policy, Optional.empty());
     nodes.openCalls.incrementAndGet();
     try {
       return call.repeat() == HttpCall.Repeat.NEVER && !call.keys().isEmpty()

@@ -1,7 +1,9 @@
 package io.trefoil.client.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,13 +16,31 @@ class SessionsTest {
   private long wallMillis = 1_800_000_000_000L;
   private long nanos;
   private final Sessions sessions =
-      new Sessions(() -> Instant.ofEpochMilli(wallMillis), () -> nanos);
+      new Sessions(() -> Instant.ofEpochMilli(wallMillis), () -> nanos, pulse -> {});
 
   @ParameterizedTest
   @ValueSource(longs = {1_000, 86_400_000, -1_000})
   void aPauseOfTheWallClockBringsANewName(long millis) {
     String before = name();
     wallMillis += millis;
+    assertNotEquals(before, name());
+  }
+
+  @Test
+  void aClientThatRunsKeepsItsNameWithoutWrites() {
+    String before = name();
+    for (int i = 0; i < 40; i++) {
+      wallMillis += 250;
+      assertTrue(sessions.pulse());
+    }
+    assertEquals(before, name());
+  }
+
+  @Test
+  void aPulseAfterAPauseDoesNotHideItFromTheNextWrite() {
+    String before = name();
+    wallMillis += 1_000;
+    assertFalse(sessions.pulse());
     assertNotEquals(before, name());
   }
 

@@ -1,6 +1,7 @@
 package io.trefoil.cli.backup.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.trefoil.service.proto.BackupProto.Saved;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +29,10 @@ public final class BackupWriter implements AutoCloseable {
   @GuardedBy("this")
   private RecordsWriter file;
 
+  /// The writer of the file before, which may still be being stored.
+  @GuardedBy("this")
+  private RecordsWriter other;
+
   @GuardedBy("this")
   private boolean isFinished;
 
@@ -45,20 +50,22 @@ public final class BackupWriter implements AutoCloseable {
     this.history = history.notBefore(begun);
     this.name = Backups.nameOf(begun, origin);
     this.file = new RecordsWriter(origin);
+    this.other = new RecordsWriter(origin);
     if (!target.list(name).isEmpty()) {
       throw new IOException(target.address(name) + " exists already");
     }
   }
 
-  /// Adds a record. It waits if the target is slower than the records come.
+  /// Adds records. It waits if the target is slower than the records come.
   ///
   /// @throws IOException if an earlier file could not be stored
-  public synchronized void add(SavedRecord record) throws IOException, InterruptedException {
-    if (file.isFull()) {
-      store();
-      file = new RecordsWriter(origin);
+  public synchronized void add(List<Saved> records) throws IOException, InterruptedException {
+    for (Saved record : records) {
+      if (file.isFull()) {
+        store();
+      }
+      file.add(record);
     }
-    file.add(record);
   }
 
   @GuardedBy("this")
@@ -67,6 +74,8 @@ public final class BackupWriter implements AutoCloseable {
       await(files.getLast());
     }
     RecordsWriter full = file;
+    file = other;
+    other = full;
     String fileName = "%06d%s".formatted(files.size(), RecordsWriter.SUFFIX);
     files.add(uploads.submit(() -> full.store(target, name + "/", fileName)));
   }

@@ -20,15 +20,10 @@ public final class Frames {
 
   private Frames() {}
 
-  /// The head of an entry.
-  public static byte[] head(byte[] entry) {
-    return ByteBuffer.allocate(HEAD_BYTES).putInt(entry.length).putInt(crc(entry)).array();
-  }
-
   /// The checksum of an entry and its length.
-  static int crc(byte[] entry) {
+  static int crc(ByteBuffer entry) {
     CRC32C crc = new CRC32C();
-    crc.update(ByteBuffer.allocate(Integer.BYTES).putInt(entry.length).flip());
+    crc.update(ByteBuffer.allocate(Integer.BYTES).putInt(entry.remaining()).flip());
     crc.update(entry);
     return (int) crc.getValue();
   }

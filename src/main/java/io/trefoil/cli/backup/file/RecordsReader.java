@@ -113,7 +113,7 @@ public final class RecordsReader implements AutoCloseable {
       throw damage(at, "a record cannot have " + length + " bytes");
     }
     byte[] encoded = read(length, at);
-    if (Frames.crc(encoded) != head.getInt()) {
+    if (Frames.crc(ByteBuffer.wrap(encoded)) != head.getInt()) {
       throw damage(at, "the checksum is wrong");
     }
     try {

@@ -1,7 +1,9 @@
 package io.trefoil.cli.backup.file;
 
+import com.google.protobuf.CodedOutputStream;
 import io.trefoil.service.proto.BackupProto.Entry;
 import io.trefoil.service.proto.BackupProto.Head;
+import io.trefoil.service.proto.BackupProto.Saved;
 import io.trefoil.service.proto.BackupProto.Tail;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +12,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/// Builds one file of a backup in memory. For one thread at a time.
+/// Builds files of a backup in memory, one after the other in the same buffers. For one thread at a time.
 final class RecordsWriter {
 
   /// The end of a file's name.
@@ -22,16 +24,25 @@ final class RecordsWriter {
   private static final int SAMPLE_BYTES = 1 << 16;
 
   private final ByteBuffer frames = ByteBuffer.allocate(FULL_BYTES + Frames.MAX_BYTES);
+  private final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+  private final Head head;
   private long records;
   private long bytes;
 
-  RecordsWriter(SourceCluster origin) {
-    Head head =
+  RecordsWriter(SourceCluster origin) throws IOException {
+    this.head =
         Head.newBuilder()
             .setFormat(Frames.FORMAT)
             .setCluster(origin.cluster())
             .setClusterId(origin.clusterId())
             .build();
+    begin();
+  }
+
+  private void begin() throws IOException {
+    frames.clear();
+    records = 0;
+    bytes = 0;
     write(Entry.newBuilder().setHead(head).build());
   }
 
@@ -40,13 +51,13 @@ final class RecordsWriter {
   }
 
   /// Adds a record to a file that is not full.
-  void add(SavedRecord saved) {
+  void add(Saved saved) throws IOException {
     records++;
-    bytes += saved.bytes();
-    write(Entry.newBuilder().setSaved(saved.message()).build());
+    bytes += SavedRecord.bytesOf(saved);
+    write(Entry.newBuilder().setSaved(saved).build());
   }
 
-  /// Completes the file, and stores it.
+  /// Completes the file, stores it, and begins the next one.
   ///
   /// @param folder the folder of the backup in the target, with a slash at its end
   FileSummary store(BackupTarget target, String folder, String name) throws IOException {
@@ -57,7 +68,9 @@ final class RecordsWriter {
             frames.position(),
             isWorthCompressing() ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
     target.put(folder + name, content);
-    return new FileSummary(name, records, bytes, DigestUtils.sha256Hex(content));
+    var summary = new FileSummary(name, records, bytes, DigestUtils.sha256Hex(content));
+    begin();
+    return summary;
   }
 
   /// Data that hardly shrinks is also the slowest to compress.
@@ -67,7 +80,7 @@ final class RecordsWriter {
   }
 
   private byte[] gzip(int length, int level) throws IOException {
-    var compressed = new ByteArrayOutputStream(length + SAMPLE_BYTES);
+    compressed.reset();
     try (var out =
         new GZIPOutputStream(compressed, SAMPLE_BYTES) {
           {
@@ -79,8 +92,10 @@ final class RecordsWriter {
     return compressed.toByteArray();
   }
 
-  private void write(Entry entry) {
-    byte[] encoded = entry.toByteArray();
-    frames.put(Frames.head(encoded)).put(encoded);
+  private void write(Entry entry) throws IOException {
+    int length = entry.getSerializedSize();
+    int at = frames.position() + Frames.HEAD_BYTES;
+    entry.writeTo(CodedOutputStream.newInstance(frames.array(), at, length));
+    frames.putInt(length).putInt(Frames.crc(frames.slice(at, length))).position(at + length);
   }
 }

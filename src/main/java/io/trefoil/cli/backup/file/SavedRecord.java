@@ -26,6 +26,11 @@ public record SavedRecord(
         saved.getExpiresAtMillis());
   }
 
+  /// The same as [#bytes], for a message.
+  public static long bytesOf(Saved saved) {
+    return saved.getKeyBytes().size() + (long) saved.getValue().size();
+  }
+
   /// The record as a message.
   public Saved message() {
     return Saved.newBuilder()

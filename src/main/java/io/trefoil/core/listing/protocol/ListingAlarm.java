@@ -8,6 +8,6 @@ public sealed interface ListingAlarm {
   /// @param number the listing's [ListingMessage#number]
   record RepeatDue(long number) implements ListingAlarm {}
 
-  /// The time of the count with this number is over.
+  /// The count with this number has waited long enough for its voters.
   record CountDue(long number) implements ListingAlarm {}
 }

@@ -1,6 +1,7 @@
 package io.trefoil.core.listing.protocol;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.core.model.table.HeldKey;
 import io.trefoil.core.model.table.KeyScope;
 import java.util.List;
@@ -30,21 +31,36 @@ public sealed interface ListingMessage {
       long number, long epoch, List<HeldKey> keys, Optional<Key> end, List<Integer> damaged)
       implements ListingMessage {}
 
-  /// Asks a voter for a [Summary] of a range of keys in each of some partitions.
+  /// Asks a voter for a [Summary] of each of its replicas.
   ///
   /// @param epoch of the asker's map. A voter with another map sends no summary
-  /// @param after the range begins behind this key
-  /// @param end the range ends before this text
+  /// @param wallMillis the time by which expiry is judged, so that equal replicas answer alike
+  record Count(long number, long epoch, CountedKeys keys, long wallMillis)
+      implements ListingMessage {}
+
+  /// The voter has read another page for a [Count], and goes on.
+  record Counting(long number) implements ListingMessage {}
+
+  /// Answers [Count]. It leaves out the partitions that the voter cannot summarize.
+  ///
+  /// @param expired the keys that no summary includes, because their values have expired
+  record Summaries(long number, List<Summary> summaries, List<Key> expired)
+      implements ListingMessage {
+
+    /// An answer that leaves all partitions to a listing.
+    public static Summaries none(long number) {
+      return new Summaries(number, List.of(), List.of());
+    }
+  }
+
+  /// How a node of cluster version 14 asks for summaries. It gets [Summaries#none].
   record Summarize(long number, long epoch, List<Integer> partitions, Key after, String end)
       implements ListingMessage {}
 
-  /// Answers [Summarize]. It leaves out the partitions that the voter cannot summarize.
-  record Summaries(long number, List<Summary> summaries) implements ListingMessage {}
-
-  /// What a voter holds in a range of one partition, where no key is locked or has expired.
+  /// What a voter holds of the counted keys in one partition, in which no key is locked.
   ///
-  /// @param keys how many have a value
+  /// @param keys how many have a value that has not expired
   /// @param bytes of those keys and their values
-  /// @param hash of the keys and ballots of all records, also of tombstones
+  /// @param hash the checksum of the whole replica
   record Summary(int partition, long keys, long bytes, long hash) {}
 }

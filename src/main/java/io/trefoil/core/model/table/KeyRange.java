@@ -27,7 +27,11 @@ public record KeyRange(Optional<Key> start, Optional<Key> end, boolean isReverse
   /// @param upper exclusive, and never below `lower`
   public record Interval(String lower, String upper) {
 
-    private Interval intersection(String otherLower, String otherUpper) {
+    boolean contains(Key key) {
+      return Key.compare(lower, key.text()) <= 0 && Key.compare(key.text(), upper) < 0;
+    }
+
+    Interval intersection(String otherLower, String otherUpper) {
       BinaryOperator<String> max = BinaryOperator.maxBy(Key::compare);
       BinaryOperator<String> min = BinaryOperator.minBy(Key::compare);
       String from = max.apply(lower, otherLower);

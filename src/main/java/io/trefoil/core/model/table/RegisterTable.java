@@ -27,17 +27,17 @@ public final class RegisterTable {
   /// The partition of every record that expires.
   private final NavigableMap<Expiry, Integer> expiries = new TreeMap<>();
 
-  /// The frozen copies, by the number of their part of a snapshot.
+  /// The frozen copies, by their number.
   private final Map<Long, RegisterTable> views = new TreeMap<>();
 
-  /// Keeps the present registers for [Selection.InSnapshot].
-  public void freeze(long part) {
-    views.put(part, copy());
+  /// Keeps the present registers as a [view][ViewWrite].
+  public void freeze(long view) {
+    views.put(view, copy());
   }
 
   /// Forgets what [#freeze] has kept.
-  public void discard(long part) {
-    views.remove(part);
+  public void discard(long view) {
+    views.remove(view);
   }
 
   /// An independent copy, without what is frozen.
@@ -131,6 +131,7 @@ public final class RegisterTable {
     return switch (selection) {
       case Selection.OfPartition part -> ScanPage.take(stored(part), maxBytes);
       case Selection.InSnapshot frozen -> ScanPage.take(stored(frozen), frozen.most(), maxBytes);
+      case Selection.Sizes sizes -> new ScanPage(views.get(sizes.view()).sums(sizes));
       case Selection.OfKeys(int partition, var keys) ->
           ScanPage.take(
               keys.stream()
@@ -153,6 +154,30 @@ public final class RegisterTable {
               maxBytes,
               StoredRegister::withoutContent);
     };
+  }
+
+  private IndexSums sums(Selection.Sizes selection) {
+    var sums = new IndexSums(selection.partitions());
+    int left = selection.most();
+    for (KeyRange.Interval part : selection.keys().toScan(selection.after())) {
+      for (var place : listed.subMap(part.lower(), part.upper()).entrySet()) {
+        StoredRegister stored = at(place);
+        sums.add(place.getValue(), stored.key().bytes(), Indexed.of(stored.register()).size());
+        if (--left == 0) {
+          sums.endAt(stored.key());
+          return sums;
+        }
+      }
+    }
+    expired(selection.wallMillis(), Optional.empty())
+        .filter(at -> selection.keys().contains(at.getKey()))
+        .forEach(
+            at ->
+                sums.addExpired(
+                    at.getValue(),
+                    at.getKey(),
+                    Indexed.of(get(at.getValue(), at.getKey())).size()));
+    return sums;
   }
 
   private Iterator<StoredRegister> stored(Selection.InSnapshot frozen) {

@@ -4,13 +4,25 @@ import io.trefoil.core.model.StoredRegister;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// One page of the registers of a [Selection].
 ///
 /// @param registers in the order of the selection
 /// @param last whether the selection ends with this page
-public record ScanPage(List<StoredRegister> registers, boolean last) {
+/// @param sums present only for [Selection.Sizes]
+public record ScanPage(List<StoredRegister> registers, boolean last, Optional<IndexSums> sums) {
+
+  /// A page of registers.
+  public ScanPage(List<StoredRegister> registers, boolean last) {
+    this(registers, last, Optional.empty());
+  }
+
+  /// A page of [Selection.Sizes].
+  public ScanPage(IndexSums sums) {
+    this(List.of(), sums.end().isEmpty(), Optional.of(sums));
+  }
 
   /// Takes registers from an iterator until the page has reached a size. It takes at least one, if
   /// there is any.

@@ -75,6 +75,17 @@ public sealed interface Selection {
   /// @param most the maximum number of registers
   record ByKey(KeyScope scope, Optional<Key> after, int most) implements Selection {}
 
+  /// No registers, but the [IndexSums] of a view. The last page also has the expired keys.
+  ///
+  /// @param view its number, which the store must have
+  /// @param after start after this key; empty to start with the first
+  /// @param most the maximum number of rows
+  /// @param wallMillis the time by which expiry is judged, in milliseconds since 1970
+  /// @param partitions how many the cluster has
+  record Sizes(
+      long view, CountedKeys keys, Optional<Key> after, int most, long wallMillis, int partitions)
+      implements Selection {}
+
   /// The registers whose records have an expiry, in the order of that expiry, and without their
   /// content.
   ///

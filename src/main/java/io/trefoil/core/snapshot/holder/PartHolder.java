@@ -9,9 +9,12 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Peer;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
+import io.trefoil.core.model.table.ViewWrite;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.ReplicaChecksums;
 import io.trefoil.core.register.protocol.ReplicaDamage;
 import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Checksums;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.FetchRecords;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Gone;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Keep;
@@ -21,8 +24,8 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Paused;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotTimes;
 import io.trefoil.core.snapshot.protocol.SnapshotTurn;
-import io.trefoil.core.snapshot.protocol.SnapshotWrite;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +55,7 @@ public final class PartHolder {
   private final LongSupplier numbers;
   private final ClusterDirectory directory;
   private final ReplicaDamage replicas;
+  private final ReplicaChecksums checksums;
   private final HybridClock clock;
   private final Set<Rule> rules;
   private final Map<Long, Part> parts = new LinkedHashMap<>();
@@ -64,7 +68,7 @@ public final class PartHolder {
   private long pausedNanos;
   private long requestIds;
 
-  private record Part(Peer owner, Pause question, Paused answer) {}
+  private record Part(Peer owner, Pause question, Paused answer, PartChecksums checksums) {}
 
   private record Scan(Peer reader, FetchRecords question) {
 
@@ -77,11 +81,13 @@ public final class PartHolder {
       LongSupplier numbers,
       ClusterDirectory directory,
       ReplicaDamage replicas,
+      ReplicaChecksums checksums,
       HybridClock clock,
       Set<Rule> rules) {
     this.numbers = numbers;
     this.directory = directory;
     this.replicas = replicas;
+    this.checksums = checksums;
     this.clock = clock;
     this.rules = rules;
   }
@@ -120,10 +126,11 @@ public final class PartHolder {
             clock.wallMillis(turn.now()),
             List.copyOf(replicas.damaged()));
     Check.that(!parts.containsKey(number), "each part has a number of its own");
-    parts.put(number, new Part(owner, question, answer));
+    int noted = directory.version() < Checksums.VERSION ? 0 : directory.partitions();
+    parts.put(number, new Part(owner, question, answer, new PartChecksums(checksums, noted)));
     pauseBeganNanos = pausing.isEmpty() ? turn.nanos() : pauseBeganNanos;
     pausing.add(number);
-    turn.persist(NOBODY_WAITS, new SnapshotWrite.Freeze(number));
+    turn.persist(NOBODY_WAITS, new ViewWrite.Freeze(number));
     due(number, turn);
   }
 
@@ -155,8 +162,13 @@ public final class PartHolder {
       drop(keep.part(), turn);
       turn.send(owner, new Gone(keep.number()));
     } else {
+      Map<Integer, Long> hashes =
+          pausing.contains(keep.part()) ? part.checksums.hashes() : Collections.emptyMap();
       lease(keep.part(), turn);
       turn.send(owner, new Kept(keep.number()));
+      if (!hashes.isEmpty()) {
+        turn.send(owner, new Checksums(keep.number(), keep.part(), hashes));
+      }
     }
   }
 
@@ -186,7 +198,7 @@ public final class PartHolder {
     if (!parts.containsKey(number)
         && scans.values().stream().noneMatch(scan -> scan.part() == number)) {
       Check.that(!pausing.contains(number), "no pause outlasts its part");
-      turn.persist(NOBODY_WAITS, new SnapshotWrite.Discard(number));
+      turn.persist(NOBODY_WAITS, new ViewWrite.Discard(number));
     }
   }
 
@@ -201,11 +213,27 @@ public final class PartHolder {
     }
   }
 
-  /// Answers with the result of a scan. Tombstones are part of it, because they outvote older
-  /// values, and may have locks.
+  /// Answers with the result of a scan. If the disk has lost something, so is this snapshot, and
+  /// the next one does not rely on this node's checksums.
   public void scanned(
       long requestId, List<StoredRegister> registers, boolean last, SnapshotTurn turn) {
     Scan scan = scans.remove(requestId);
+    Part part = parts.get(scan.part());
+    if (part == null) {
+      turn.send(scan.reader, new Gone(scan.question.number()));
+    } else if (part.checksums.verify(scan.question.selection(), registers, last)
+        || !rules.contains(Rule.VERIFY_WHAT_IS_SENT)) {
+      Records page = page(scan.question.number(), registers, last);
+      turn.send(scan.reader, scan.question.isForDigest() ? page.digest() : page);
+    } else {
+      checksums.distrustDisk();
+      turn.send(scan.reader, new Gone(scan.question.number()));
+    }
+    discardIfUnused(scan.part(), turn);
+  }
+
+  /// Tombstones are part of a page, because they outvote older values, and may have locks.
+  private static Records page(long number, List<StoredRegister> registers, boolean last) {
     List<StoredRegister> records = new ArrayList<>(registers.size());
     for (StoredRegister stored : registers) {
       Register register = stored.register();
@@ -216,9 +244,7 @@ public final class PartHolder {
       }
     }
     Optional<Key> end = last ? Optional.empty() : Optional.of(registers.getLast().key());
-    var page = new Records(scan.question.number(), records, end);
-    turn.send(scan.reader, scan.question.isForDigest() ? page.digest() : page);
-    discardIfUnused(scan.part(), turn);
+    return new Records(number, records, end);
   }
 
   /// Handles damaged data. This snapshot is lost, and the next one does without the replica.

@@ -9,6 +9,7 @@ import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.register.protocol.ClusterDirectory;
 import io.trefoil.core.register.protocol.TimeoutCause;
 import io.trefoil.core.snapshot.protocol.SnapshotAlarm;
+import io.trefoil.core.snapshot.protocol.SnapshotMessage.Checksums;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Drop;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Gone;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Keep;
@@ -172,6 +173,14 @@ public final class SnapshotOwner {
     }
   }
 
+  /// Takes the checksums of a holder's part.
+  public void noted(NodeId from, Checksums checksums) {
+    Owned snapshot = snapshots.get(checksums.number());
+    if (snapshot != null) {
+      snapshot.plan.note(new SnapshotPart(from, checksums.part()), checksums.hashes());
+    }
+  }
+
   private static boolean takeAwaited(Owned snapshot, Phase phase, NodeId node) {
     return snapshot != null && snapshot.phase == phase && snapshot.awaited.remove(node);
   }
@@ -186,8 +195,9 @@ public final class SnapshotOwner {
       return;
     }
     snapshot.sinceNanos = turn.nanos();
-    List<SnapshotPart> parts = snapshot.plan.partsOf(question.partition());
-    turn.send(reader, new Located(question.number(), snapshot.plan.wallMillis(), parts));
+    List<SnapshotPart> parts = snapshot.plan.partsOf(question.partition(), self);
+    boolean areEqual = snapshot.plan.areEqual(parts, question.partition());
+    turn.send(reader, new Located(question.number(), snapshot.plan.wallMillis(), parts, areEqual));
   }
 
   /// Ends a snapshot in any phase, if there is one with this number.

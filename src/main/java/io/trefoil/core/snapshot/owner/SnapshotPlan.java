@@ -10,9 +10,11 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Paused;
 import io.trefoil.core.snapshot.protocol.SnapshotPart;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +29,9 @@ final class SnapshotPlan {
 
   final List<ReplicaSet> sets;
   private final Set<Rule> rules;
+
+  /// For each part, the checksums of its replicas by partition.
+  private final Map<SnapshotPart, Map<Integer, Long>> checksums = new LinkedHashMap<>();
 
   SnapshotPlan(ClusterDirectory directory, Set<Rule> rules) {
     this.epoch = directory.epoch();
@@ -56,7 +61,9 @@ final class SnapshotPlan {
 
   /// The quorum from which a partition is read. It must always be the same, because two quorums can
   /// disagree on a decision that was not chosen yet.
-  List<SnapshotPart> partsOf(int partition) {
+  ///
+  /// @param first the node whose part comes first, if it is in that quorum
+  List<SnapshotPart> partsOf(int partition, NodeId first) {
     List<NodeId> quorum = new ArrayList<>();
     for (NodeId node : sets.get(partition).all()) {
       if (counts(node, partition) && !isEnough(partition, quorum)) {
@@ -64,7 +71,26 @@ final class SnapshotPlan {
       }
     }
     Check.that(isEnough(partition, quorum), "a partition is read from a quorum of parts");
+    quorum.sort(Comparator.comparing(node -> !node.equals(first)));
     return quorum.stream().map(node -> new SnapshotPart(node, holders.get(node).part())).toList();
+  }
+
+  /// Keeps the checksums of a part, if it belongs to the snapshot.
+  void note(SnapshotPart part, Map<Integer, Long> hashes) {
+    if (holders.get(part.holder()) instanceof Paused paused && paused.part() == part.number()) {
+      checksums.put(part, hashes);
+    }
+  }
+
+  /// Whether these parts are known to hold the same records of a partition.
+  boolean areEqual(List<SnapshotPart> parts, int partition) {
+    List<Optional<Long>> hashes =
+        parts.stream()
+            .map(part -> Optional.ofNullable(checksums.get(part)).map(all -> all.get(partition)))
+            .distinct()
+            .toList();
+    return hashes.size() == 1 && hashes.getFirst().isPresent()
+        || !rules.contains(Rule.SEND_ALONE_IF_EQUAL);
   }
 
   /// The time by which expiry is judged. It is the earliest one that a holder has named, so that a

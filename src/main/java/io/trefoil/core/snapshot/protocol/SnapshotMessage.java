@@ -4,6 +4,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The messages of snapshots.
@@ -32,16 +33,28 @@ public sealed interface SnapshotMessage {
   /// The holder has the part, and was paused until the first [Keep] arrived.
   record Kept(long number) implements SnapshotMessage {}
 
+  /// The checksums that a holder's replicas had when it froze a part. It sends them once, after the
+  /// pause. Without them, the owner has all parts of each partition read.
+  ///
+  /// @param hashes by partition; only those that the holder knew
+  record Checksums(long number, long part, Map<Integer, Long> hashes) implements SnapshotMessage {
+
+    /// The cluster version that this message needs.
+    public static final int VERSION = 15;
+  }
+
   /// Frees a part, and ends the pause for it.
   record Drop(long number, long part) implements SnapshotMessage {}
 
   /// A reader asks the owner from which parts a partition is read.
   record Locate(long number, long snapshot, int partition) implements SnapshotMessage {}
 
-  /// The owner's answer, which is always the same for a partition.
+  /// The owner's answer, which always has the same parts for a partition.
   ///
   /// @param wallMillis the time of the snapshot, in milliseconds since 1970
-  record Located(long number, long wallMillis, List<SnapshotPart> parts)
+  /// @param areEqual whether the parts had equal checksums. The first is then enough to read the
+  ///   whole partition
+  record Located(long number, long wallMillis, List<SnapshotPart> parts, boolean areEqual)
       implements SnapshotMessage {}
 
   /// A reader asks a holder for records.

@@ -25,7 +25,10 @@ import java.util.Set;
 final class PageBuilder {
 
   /// The approximate size of a page. Its last value may exceed that.
-  private static final int PAGE_BYTES = 512 << 10;
+  private static final int MAX_BYTES = 512 << 10;
+
+  /// From this size on, nothing more is fetched. What did not fit would have to be read again.
+  private static final int FULL_BYTES = 384 << 10;
 
   /// The approximate size of a record in an answer, without key and value.
   private static final int RECORD_BYTES = 150;
@@ -72,7 +75,7 @@ final class PageBuilder {
   /// Adds the records that are at hand, and returns what must be looked up next; nothing if the
   /// page is complete. Call this again only when all of that is [#found].
   List<Range> advance() {
-    while (bytes < PAGE_BYTES && !isAtEnd()) {
+    while (bytes < (fetched.isEmpty() ? FULL_BYTES : MAX_BYTES) && !isAtEnd()) {
       if (fetched.isEmpty()) {
         return List.of(
             new Range(

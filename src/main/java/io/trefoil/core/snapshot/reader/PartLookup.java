@@ -13,7 +13,6 @@ import io.trefoil.core.snapshot.protocol.SnapshotMessage.Locate;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Located;
 import io.trefoil.core.snapshot.protocol.SnapshotMessage.Records;
 import io.trefoil.core.snapshot.protocol.SnapshotPart;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +23,12 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /// One read of some keys of a partition: it asks the owner for the parts, fetches records from each
-/// of them, and merges these. Usually all parts are equal. So at first only one holder sends its
-/// records, and the others a digest. A holder whose digest differs is asked for its records too.
+/// of them, and merges these.
+///
+/// Usually the owner knows from their checksums that all parts are equal. Then only the first is
+/// read, whose holder verifies its disk against the checksum. That needs all keys of the partition,
+/// so it does not work for a prefix. Otherwise one holder sends its records, and the others a
+/// digest. A holder whose digest differs is asked for its records too.
 final class PartLookup {
 
   /// The wanted keys, as in [Selection.InSnapshot].
@@ -48,9 +51,6 @@ final class PartLookup {
   private final NodeId self;
   private final Map<NodeId, Digest> digests = new LinkedHashMap<>();
 
-  /// The digests of the [#answers].
-  private final List<Digest> known = new ArrayList<>();
-
   private final Map<NodeId, Records> answers = new LinkedHashMap<>();
   private Optional<Located> located = Optional.empty();
 
@@ -68,7 +68,7 @@ final class PartLookup {
     if (located.isEmpty()) {
       questions.put(page.id().owner(), new Locate(number, page.id().number(), range.partition));
     }
-    List<SnapshotPart> parts = located.map(Located::parts).orElse(List.of());
+    List<SnapshotPart> parts = located.map(this::toRead).orElse(List.of());
     for (SnapshotPart part : parts) {
       NodeId holder = part.holder();
       var selection =
@@ -82,6 +82,12 @@ final class PartLookup {
     return questions;
   }
 
+  private List<SnapshotPart> toRead(Located answer) {
+    return answer.areEqual() && range.prefix.isEmpty()
+        ? answer.parts().subList(0, 1)
+        : answer.parts();
+  }
+
   private NodeId senderOf(List<SnapshotPart> parts) {
     return parts.stream().anyMatch(part -> part.holder().equals(self))
         ? self
@@ -90,7 +96,8 @@ final class PartLookup {
 
   /// Whether a holder's digest stands for other records than those that have come.
   private boolean differs(NodeId holder) {
-    return !known.isEmpty() && !known.contains(digests.get(holder));
+    return !answers.isEmpty()
+        && answers.values().stream().noneMatch(each -> each.digest().equals(digests.get(holder)));
   }
 
   /// Takes the owner's answer, and returns whether it is new.
@@ -106,7 +113,6 @@ final class PartLookup {
     if (before.get(holder) instanceof FetchRecords question) {
       if (answer instanceof Records records) {
         answers.put(holder, records);
-        known.add(records.digest());
       } else if (answer instanceof Digest digest && question.isForDigest()) {
         digests.put(holder, digest);
       }

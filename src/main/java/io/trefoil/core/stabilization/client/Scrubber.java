@@ -87,10 +87,21 @@ public final class Scrubber {
         .ifPresent(
             state -> {
               last = state.partition;
-              table.forgetSums(state);
-              scrub(state);
+              scrubFromDisk(state);
             });
     wakeForScrub(turn);
+  }
+
+  /// Scrubs all replicas now.
+  public void scrubAll() {
+    for (int partition = 0; partition < directory.partitions(); partition++) {
+      table.find(partition).ifPresent(this::scrubFromDisk);
+    }
+  }
+
+  private void scrubFromDisk(SyncState state) {
+    table.forgetSums(state);
+    scrub(state);
   }
 
   /// Queues the overflowed partitions whose voters are all reachable and have disk space.

@@ -5,6 +5,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.ring.RingPosition;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import java.util.LinkedHashSet;
@@ -34,8 +35,8 @@ public final class ReplicaDigest {
   private final boolean isWhole;
 
   /// The checksums of all keys including the writes since the digest began. This field and the
-  /// three totals below are meaningful only after a scan of the whole replica. [KeptSums] continues
-  /// from them.
+  /// totals below are meaningful only after a scan of the whole replica. [KeptSums] continues from
+  /// them.
   final long[] latest = new long[BucketSums.BUCKETS];
 
   /// The number of keys with a value.
@@ -46,6 +47,8 @@ public final class ReplicaDigest {
 
   /// The number of [loose][#loose(Key, Register)] registers.
   long loose;
+
+  KeyTotals totals = KeyTotals.NONE;
 
   /// The result so far: the checksums at the digest's beginning, without the keys that are left
   /// out.
@@ -129,9 +132,10 @@ public final class ReplicaDigest {
   /// @return the hash of the register
   private long addToLatest(Key key, Register register, int times) {
     long position = RingPosition.of(key);
-    long hash = BucketSums.hash(position, register.copiedIn(epoch));
+    long hash = register.copiedIn(epoch).hashAt(position);
     latest[BucketSums.bucket(key, position)] += times * hash;
     loose += (long) times * loose(key, register);
+    totals = totals.plus(key, register, times);
     long counted = StoredRegister.countedBytes(key, register);
     keys += (long) times * Long.signum(counted);
     bytes += times * counted;

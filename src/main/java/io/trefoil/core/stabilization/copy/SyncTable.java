@@ -6,7 +6,10 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.NodeId;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.register.protocol.ClusterDirectory;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.register.protocol.LocalReplicas;
+import io.trefoil.core.register.protocol.ReplicaChecksums;
+import io.trefoil.core.register.protocol.ReplicaChecksums.Checksum;
 import io.trefoil.core.ring.ReplicaSet;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import io.trefoil.core.stabilization.protocol.SavedReplicas;
@@ -69,6 +72,13 @@ public final class SyncTable {
     return kept.find(state.partition);
   }
 
+  /// As [ReplicaChecksums#checksum].
+  public Optional<Checksum> checksum(int partition) {
+    return voted.get(partition) && !local.isDamaged(partition)
+        ? kept.checksum(partition)
+        : Optional.empty();
+  }
+
   /// The fingerprint of a replica; empty if it is damaged, or if [#sumsOf] is empty.
   public Optional<Fingerprint> fingerprintOf(SyncState state) {
     int partition = state.partition;
@@ -123,6 +133,7 @@ public final class SyncTable {
                 state.set.epoch(),
                 sums.get(),
                 kept.loose(partition),
+                kept.checksum(partition).orElseThrow().totals(),
                 local.keys(partition),
                 local.bytes(partition),
                 suspects));
@@ -134,7 +145,7 @@ public final class SyncTable {
   /// Takes over what the previous run saved for a replica. Call this before the first write.
   public void restore(SavedReplicas.Entry saved) {
     restored.set(saved.partition());
-    kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose());
+    kept.startWith(saved.partition(), saved.epoch(), saved.sums(), saved.loose(), saved.totals());
     local.counted(saved.partition(), saved.keys(), saved.bytes());
     local.suspect(saved.partition(), saved.suspects(), Long.MIN_VALUE);
   }
@@ -286,7 +297,7 @@ public final class SyncTable {
 
   private SyncState newState(int partition, ReplicaSet voters) {
     if (voters.epoch() == 1 && !hasReturned) {
-      kept.startWith(partition, voters.epoch(), BucketSums.EMPTY, 0);
+      kept.startWith(partition, voters.epoch(), BucketSums.EMPTY, 0, KeyTotals.NONE);
       return SyncState.ofFounder(partition, voters, self, unfinished);
     }
     boolean trusted = !rules.contains(Rule.CATCH_UP_FIRST) && voters.old().contains(self);

@@ -1,6 +1,7 @@
 package io.trefoil.core.stabilization.protocol;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.register.protocol.KeyTotals;
 import java.util.List;
 
 /// What a node saves about its replicas at a clean stop, so that it need not read them all at the
@@ -25,6 +26,7 @@ public record SavedReplicas(long run, int lastScrubbed, List<Entry> replicas) {
       long epoch,
       BucketSums sums,
       long loose,
+      KeyTotals totals,
       long keys,
       long bytes,
       List<Key> suspects) {}

@@ -105,7 +105,11 @@ class RecordsFileTest {
   void aNewerFormatIsNamed() {
     byte[] entry = Entry.newBuilder().setHead(Head.newBuilder().setFormat(3)).build().toByteArray();
     var bytes = new ByteArrayOutputStream();
-    bytes.writeBytes(Frames.head(entry));
+    bytes.writeBytes(
+        ByteBuffer.allocate(8)
+            .putInt(entry.length)
+            .putInt(Frames.crc(ByteBuffer.wrap(entry)))
+            .array());
     bytes.writeBytes(entry);
 
     String message =
@@ -116,7 +120,9 @@ class RecordsFileTest {
 
   private byte[] write(List<SavedRecord> records) throws IOException {
     var writer = new RecordsWriter(ORIGIN);
-    records.forEach(writer::add);
+    for (SavedRecord record : records) {
+      writer.add(record.message());
+    }
     summary = writer.store(new FolderTarget(folder), "", NAME);
     return Files.readAllBytes(folder.resolve(NAME));
   }

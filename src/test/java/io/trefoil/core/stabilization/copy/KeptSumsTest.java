@@ -9,6 +9,7 @@ import io.trefoil.core.model.Register;
 import io.trefoil.core.model.StoredRegister;
 import io.trefoil.core.model.table.RegisterTable;
 import io.trefoil.core.model.table.ScanPage;
+import io.trefoil.core.register.protocol.KeyTotals;
 import io.trefoil.core.stabilization.protocol.BucketSums;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ class KeptSumsTest {
 
   @Test
   void theyCanBeForgotten() {
-    kept.startWith(0, EPOCH, read(), 0);
+    kept.startWith(0, EPOCH, read(), 0, KeyTotals.NONE);
     assertEquals(Optional.of(read()), kept.find(0));
     kept.forget(0);
 
