@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 /// In program order one operation runs at a time, and neighbours on one key share it. So do
 /// neighbours on different keys, if [Grouping] says so. In the order per key, one runs for each
 /// key. A command that runs alone may change the session, so nothing behind it is even read until
-/// it has ended.
+/// it has ended. Neighbours that publish are sent without waiting for each other.
 ///
 /// Each reply is given when the [ReplyClock] says that it is due, even if its work has not ended.
 final class CommandPipeline {
@@ -106,7 +106,7 @@ final class CommandPipeline {
         || bytes < WINDOW_BYTES
             && switch (last.state) {
               case PREPARING, FAILED -> false;
-              case WAITING, RUNNING -> last.work instanceof CommandWork.OnKey;
+              case WAITING, RUNNING -> !(last.work instanceof CommandWork.Alone);
               case ANSWERED -> true;
             };
   }
@@ -225,18 +225,35 @@ final class CommandPipeline {
       time(first);
     }
     if (first.state == State.WAITING && first.work instanceof CommandWork.Alone alone) {
-      first.state = State.RUNNING;
-      await(
-          first,
-          alone.writes(),
-          alone.run(),
-          reply -> answer(first, reply),
-          why -> fail(first, why));
-      return;
+      run(first, alone.writes(), alone.run());
+    } else if (first.work instanceof CommandWork.Publish) {
+      startMessages();
+    } else {
+      startOnKeys(first);
     }
+  }
+
+  private void run(PendingCommand entry, boolean writes, Supplier<Uni<Reply>> work) {
+    entry.state = State.RUNNING;
+    await(entry, writes, work, reply -> answer(entry, reply), why -> fail(entry, why));
+  }
+
+  private void startMessages() {
+    for (PendingCommand entry : open) {
+      if (!(entry.work instanceof CommandWork.Publish(var send)) || entry.state == State.FAILED) {
+        return;
+      }
+      if (entry.state == State.WAITING) {
+        run(entry, true, send);
+      }
+    }
+  }
+
+  private void startOnKeys(PendingCommand first) {
     for (PendingCommand entry : open) {
       if (running.size() >= (isPerKey && !wasReplyLarge ? Session.KEYS_AT_ONCE : 1)
           || entry.state == State.FAILED
+          || entry.work instanceof CommandWork.Publish
           || entry != first && (!isPerKey || replyBytes > WINDOW_BYTES || clock.isLate())) {
         return;
       }
@@ -284,7 +301,7 @@ final class CommandPipeline {
         if (!fits || !entry.isShared || group.size() >= mostCommands()) {
           break;
         }
-      } else if (!isPerKey) {
+      } else if (!isPerKey || entry.work instanceof CommandWork.Publish) {
         break;
       }
     }

@@ -21,6 +21,10 @@ sealed interface CommandWork {
   /// @param writes whether it may change something, so that its outcome can be unknown
   record Alone(boolean writes, Supplier<Uni<Reply>> run) implements CommandWork {}
 
+  /// It waits for earlier commands as [Alone] does, but not for other messages. Broadcasts keep
+  /// their order, so neighbours can be under way together.
+  record Publish(Supplier<Uni<Reply>> run) implements CommandWork {}
+
   /// The work of a command that has its reply already.
   static CommandWork answered(Reply reply) {
     return new Alone(false, () -> Uni.createFrom().item(reply));

@@ -100,6 +100,13 @@ public final class PortCommands {
       return Uni.createFrom().item(CommandWork.answered(queued));
     }
     return switch (command.body()) {
+      // A rate limit could delay or refuse one message, and let the next one pass.
+      case PortCommand.Alone(var function, _)
+          when command.name().endsWith("PUBLISH") && !session.keys().hasRateLimit() ->
+          Uni.createFrom()
+              .item(
+                  new CommandWork.Publish(
+                      () -> session.counted(command, () -> function.apply(session, words))));
       case PortCommand.Alone(var function, _) ->
           Uni.createFrom()
               .item(

@@ -41,6 +41,25 @@ class PubSubTest extends TestPort {
   }
 
   @Test
+  void pipelinedMessagesKeepTheirOrderAndTheirPlaceAmongOtherCommands() throws IOException {
+    RawResp subscriber = start();
+    subscriber.expect("SUBSCRIBE news", "[subscribe, news, :1]");
+    List<Integer> numbers = IntStream.range(0, 600).boxed().toList();
+
+    connect()
+        .expect(
+            numbers.stream()
+                .map(i -> "PUBLISH news " + i + (i % 200 == 0 ? "; INCR n; PUBLISH" : ""))
+                .collect(Collectors.joining("; ")),
+            numbers.stream()
+                .map(i -> i % 200 == 0 ? ":1; :" + (1 + i / 200) + "; -ERR wrong number*" : ":1")
+                .collect(Collectors.joining("; ")));
+
+    assertEquals(
+        numbers.stream().map(i -> "[message, news, " + i + "]").toList(), subscriber.read(600));
+  }
+
+  @Test
   void onlyWhatHasCommittedIsPublishedAndOnlyOnce() throws IOException {
     RawResp subscriber = start();
     subscriber.expect("HELLO 3; SUBSCRIBE c; GET a", "*; >[subscribe, c, :1]; _");
