@@ -2107,7 +2107,7 @@ components:
         min: {type: integer, format: int64, description: 'With `add`, the lowest sum that is allowed.'}
         max: {type: integer, format: int64, description: 'With `add`, the highest sum that is allowed.'}
         expire: {type: string, description: 'With POST, the new time to live, or `never`.'}
-        ifMatch: {type: string, description: '`*`, or the version or ETag that the key must have, or a list of at most 10 ETags.'}
+        ifMatch: {type: string, description: '`*`, or the version or ETag that the key must have, or a list of at most 10 ETags. In a check, the tag `"claim=X"` matches any value whose media type ends with `; claim=X`.'}
         ifNoneMatch: {type: string, enum: ['*'], description: The key must have no value.}
         idempotencyKey: {type: string, description: 'As the header `Idempotency-Key`.'}
     BatchOutcomes:

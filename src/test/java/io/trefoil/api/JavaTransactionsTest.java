@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -275,6 +276,22 @@ class JavaTransactionsTest {
       assertFalse(store.delete(b, fenced));
       assertEquals("3", text(a));
       assertTrue(held.isHeld());
+    }
+  }
+
+  /// However slow a request is, it cannot be overtaken by renewals if the first one suffices.
+  @Test
+  void aFencedWriteNeedsNoSecondRequestAfterARenewal() {
+    var requests = new AtomicInteger();
+    try (HeldLock held = store.lock(a).ttl(HOUR).acquire();
+        Trefoil counted =
+            Trefoil.builder()
+                .endpoints("localhost:" + RestAssured.port)
+                .observer((_, _, _) -> requests.incrementAndGet())
+                .build()) {
+      store.expire("locks/" + a, HOUR);
+      counted.put(a, "1", PLAIN.fencedBy(held));
+      assertEquals(1, requests.get());
     }
   }
 

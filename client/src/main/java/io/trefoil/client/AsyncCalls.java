@@ -103,6 +103,8 @@ final class AsyncCalls {
       watch.close();
     } else if (unwanted instanceof LiveMap<?> map) {
       map.close();
+    } else if (unwanted instanceof Lease lease) {
+      lease.close();
     }
   }
 

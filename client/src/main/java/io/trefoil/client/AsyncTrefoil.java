@@ -238,6 +238,17 @@ public final class AsyncTrefoil {
     return calls.start(store, timed -> store.liveMap(prefix, type, listener));
   }
 
+  /** See {@link Trefoil#keepAlive(String, Object)}. */
+  public CompletableFuture<Lease> keepAlive(String key, Object value) {
+    return keepAlive(Map.of(key, value), Lease.DEFAULT_TTL);
+  }
+
+  /** See {@link Trefoil#keepAlive(Map, Duration)}. */
+  public CompletableFuture<Lease> keepAlive(Map<String, ?> values, Duration ttl) {
+    // The renewals need the whole timeout, not what is left of this call's.
+    return calls.start(store, timed -> store.keepAlive(values, ttl));
+  }
+
   /**
    * Lists keys in the background, and passes the lazy stream of {@link
    * Trefoil#list(String,ListOptions)} to a reader.

@@ -1,11 +1,8 @@
 package io.trefoil.client;
 
-import io.trefoil.client.http.Transport;
+import io.trefoil.client.http.EntityTag;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * An acquired {@link Lock}. A background thread renews it about four times per time to live, until
@@ -17,26 +14,15 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HeldLock implements AutoCloseable {
 
-  private static final long STEP_MILLIS = 100;
-
-  private final Lock lock;
   private final LockClaim claim;
+  private final Renewal renewal;
   private final long fencingToken;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final CompletableFuture<String> lost = new CompletableFuture<>();
-  private volatile boolean isOver;
-  private volatile String lastFailure = "";
 
-  private HeldLock(Lock lock, LockClaim claim, long fencingToken) {
-    this.lock = lock;
+  /** Begins to renew a lock that has been taken. */
+  HeldLock(LockClaim claim, long fencingToken) {
     this.claim = claim;
+    this.renewal = Renewal.of(claim);
     this.fencingToken = fencingToken;
-  }
-
-  static HeldLock keep(Lock lock, LockClaim claim, long fencingToken) {
-    var held = new HeldLock(lock, claim, fencingToken);
-    Transport.newThread(held::renewUntilOver).start();
-    return held;
   }
 
   /**
@@ -54,16 +40,12 @@ public final class HeldLock implements AutoCloseable {
    * as the wall clock shows it.
    */
   public boolean isHeld() {
-    return !remaining().isZero();
+    return renewal.isHeld();
   }
 
   /** How long the lock is held even without another renewal; zero if it is lost or closed. */
   public Duration remaining() {
-    Duration left = claim.left();
-    if (left.isNegative()) {
-      isOver = true;
-    }
-    return isOver || lost.isDone() ? Duration.ZERO : left;
+    return renewal.remaining();
   }
 
   /**
@@ -73,7 +55,7 @@ public final class HeldLock implements AutoCloseable {
    * margin before others can take the lock. {@link #close} does not complete the future.
    */
   public CompletableFuture<String> lost() {
-    return lost.copy();
+    return renewal.lost();
   }
 
   /**
@@ -82,26 +64,30 @@ public final class HeldLock implements AutoCloseable {
    * time to live.
    */
   @Override
-  public synchronized void close() {
-    if (closed.getCount() > 0) {
-      closed.countDown();
-      isOver = true;
-      Duration untilExpiry = claim.left().plus(lock.ttl.dividedBy(4));
-      LockWaiter.tidy(() -> claim.release(lock.store.within(untilExpiry)));
-    }
+  public void close() {
+    renewal.close();
   }
 
   /** {@link #close} without blocking. */
   public CompletableFuture<Void> closeAsync() {
-    return CompletableFuture.runAsync(this::close, work -> Transport.newThread(work).start());
+    return renewal.closeAsync();
   }
 
   String key() {
-    return lock.key;
+    return claim.lock.key;
   }
 
   String lastVersion() {
     return claim.lastVersion();
+  }
+
+  /**
+   * A check that the lock's key has this version, or this holder's mark, which renewals keep. Nodes
+   * of earlier releases look only at the version.
+   */
+  Operation<Void> check(String version) {
+    String mark = claim.isInFormerCluster() ? "" : ", " + EntityTag.quoted(claim.mark());
+    return Operation.checkTags(key(), EntityTag.quoted(version) + mark);
   }
 
   /**
@@ -110,92 +96,8 @@ public final class HeldLock implements AutoCloseable {
    * @throws RefusedException if the key no longer has this holder's value
    */
   String readVersion(Trefoil store) {
-    Optional<String> version = claim.readVersion(store);
-    if (version.isEmpty()) {
-      loseKey();
-      throw store.refused(RefusedException.LOCK_LOST, lost.getNow(title() + " was released"));
-    }
-    return version.get();
-  }
-
-  private void renewUntilOver() {
-    try {
-      while (!lost.isDone() && !closed.await(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (lock.store.transport().isClosed()) {
-          lose("the client was closed");
-        } else if (!isHeld()) {
-          lose(lateness());
-        } else if (claim.left().minusMillis(STEP_MILLIS).compareTo(lock.ttl.dividedBy(2)) < 0) {
-          awaitRenewal();
-        }
-      }
-    } catch (InterruptedException e) {
-      lose("its renewal was interrupted");
-    }
-  }
-
-  /**
-   * Renews the lock on another thread, and waits for that. The request times out when the lock
-   * would be lost, but its timeout does not count a suspension of the machine. So this thread keeps
-   * checking, and stops waiting if a suspension has cost the lock.
-   */
-  private void awaitRenewal() throws InterruptedException {
-    Thread renewal = Transport.newThread(this::renew);
-    renewal.start();
-    while (renewal.isAlive() && (isHeld() || !claim.wasSuspended() && !claim.isInFormerCluster())) {
-      renewal.join(STEP_MILLIS);
-    }
-  }
-
-  /**
-   * Tries one renewal. A failed request does not lose the lock, not even one with a rejected token:
-   * the token may be replaced before the lock's time is over.
-   */
-  private void renew() {
-    try {
-      if (!claim.renew(lock.store.within(claim.left()))) {
-        loseKey();
-      }
-      lastFailure = "";
-    } catch (TrefoilException e) {
-      lastFailure = lastFailure.isEmpty() ? " (" + e.getMessage() + ")" : lastFailure;
-      pause(e.problem().retryAfter());
-    } catch (RuntimeException e) {
-      lose("its renewal has failed: " + e);
-    }
-  }
-
-  /**
-   * Waits as a node has asked, but for at most half of the lock's remaining time. A few early
-   * requests do less harm than a lost lock.
-   */
-  private void pause(Duration requested) {
-    try {
-      closed.await(Math.min(requested.toNanos(), claim.left().toNanos() / 2), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private String lateness() {
-    if (claim.isInFormerCluster()) {
-      return "another cluster has replaced the one in which it was taken";
-    }
-    String suspended = ", because this machine was suspended or its clock was set forward";
-    return "it was not renewed in time" + (claim.wasSuspended() ? suspended : lastFailure);
-  }
-
-  private String title() {
-    return "the lock " + lock.key.substring(Lock.PREFIX.length());
-  }
-
-  private void loseKey() {
-    lose(isHeld() ? "its key was deleted or overwritten" : lateness());
-  }
-
-  private void lose(String cause) {
-    if (closed.getCount() > 0) {
-      lost.complete(title() + " was lost: " + cause);
-    }
+    return claim
+        .readVersion(store)
+        .orElseThrow(() -> store.refused(RefusedException.LOCK_LOST, renewal.loseKey()));
   }
 }

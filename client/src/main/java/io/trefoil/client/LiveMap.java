@@ -177,14 +177,14 @@ public final class LiveMap<T> extends AbstractMap<String, T> implements AutoClos
     }
 
     /**
-     * A failed listing ends the map, unless an earlier one has succeeded and the watch will repeat
-     * this one.
+     * A failed listing ends the map, unless the watch will repeat it, and an earlier one has
+     * succeeded or the client waits for its cluster.
      */
     @Override
     public void onListenerError(Exception cause) {
       if (!isListed
           && cause instanceof RuntimeException failure
-          && !(filled.isDone() && Watch.isTemporary(cause))) {
+          && !((filled.isDone() || store.awaitsCluster) && Watch.isTemporary(cause))) {
         throw failure;
       }
       listener.onListenerError(cause);

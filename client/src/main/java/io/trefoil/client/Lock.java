@@ -86,10 +86,7 @@ public final class Lock {
    * @throws IllegalArgumentException if the time is less than a second
    */
   public Lock ttl(Duration time) {
-    if (time.toSeconds() < 1) {
-      throw new IllegalArgumentException("the time to live of a lock must be at least a second");
-    }
-    return new Lock(store, key, time, holder, onOutage);
+    return new Lock(store, key, Claim.checked(time, "a lock"), holder, onOutage);
   }
 
   /**

@@ -2,64 +2,26 @@ package io.trefoil.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.trefoil.client.http.Stopwatch;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of one would-be holder to a lock's key. Every write is conditional, and these
  * conditions alone ensure mutual exclusion.
- *
- * <p>If the answer to a write is lost, the key may have a version that the holder does not know. So
- * the value's media type carries a random mark, by which the holder recognizes its own value.
  */
-final class LockClaim {
+final class LockClaim extends Claim {
 
-  private final Lock lock;
-
-  /**
-   * Null until a write may have been done. A process may be copied from a snapshot while it waits,
-   * and copies with one mark would all take the lock for their own.
-   */
-  private volatile @Nullable String mark;
-
+  final Lock lock;
   private volatile @Nullable String version;
 
-  /** The client's moves to another cluster before the lock was taken. */
-  private volatile int moves;
-
-  /** Started just before the last successful write was sent; null until there is one. */
-  private volatile @Nullable Stopwatch renewed;
-
   LockClaim(Lock lock) {
+    super(lock.store, lock.ttl);
     this.lock = lock;
   }
 
-  /**
-   * How much longer the lock is certainly held; negative after that. The time counts from before
-   * the last successful write was sent. Only three quarters of the time to live count, because the
-   * nodes' clocks may run a tenth too fast, and this machine's a tenth too slow.
-   */
-  Duration left() {
-    if (isInFormerCluster()) {
-      return lock.ttl.negated();
-    }
-    return lock.ttl.dividedBy(4).multipliedBy(3).minus(requireNonNull(renewed).elapsed());
-  }
-
-  /** Whether the client has left the cluster in which it took the lock. */
-  boolean isInFormerCluster() {
-    return moves != lock.store.transport().moves();
-  }
-
-  /**
-   * Whether this machine was suspended for more than a quarter of the time to live since the last
-   * write.
-   */
-  boolean wasSuspended() {
-    return requireNonNull(renewed).missed().compareTo(lock.ttl.dividedBy(4)) > 0;
+  @Override
+  String title() {
+    return "the lock " + lock.key.substring(Lock.PREFIX.length());
   }
 
   /**
@@ -67,16 +29,16 @@ final class LockClaim {
    * a refused write would cost the cluster as much as a successful one.
    */
   Optional<Written> take(Trefoil store) {
-    moves = store.transport().moves();
+    enterCluster();
     Optional<Entry> found = store.get(lock.key);
     return found.isEmpty()
-        ? write(store, WriteOptions.defaults().ifAbsent())
-        : found.filter(this::isMine).flatMap(mine -> write(store, ifVersion(mine.version())));
+        ? put(store, WriteOptions.defaults().ifAbsent())
+        : found.filter(this::isMine).flatMap(mine -> put(store, ifVersion(mine.version())));
   }
 
-  /** False if the lock is no longer this holder's. */
+  @Override
   boolean renew(Trefoil store) {
-    while (write(store, ifVersion(lastVersion())).isEmpty()) {
+    while (put(store, ifVersion(lastVersion())).isEmpty()) {
       if (!findVersion(store)) {
         return false;
       }
@@ -84,9 +46,9 @@ final class LockClaim {
     return true;
   }
 
-  /** Frees the lock if it is this holder's. */
+  @Override
   void release(Trefoil store) {
-    boolean isMine = version != null || mark != null && findVersion(store);
+    boolean isMine = version != null || hasMark() && findVersion(store);
     while (isMine) {
       try {
         store.delete(lock.key, ifVersion(lastVersion()));
@@ -104,43 +66,22 @@ final class LockClaim {
 
   /** Reads the key's version; empty if the lock is not this holder's. */
   Optional<String> readVersion(Trefoil store) {
-    return store
-        .get(lock.key)
-        .filter(entry -> isMine(entry) && !isInFormerCluster())
-        .map(Entry::version);
+    return store.get(lock.key).filter(this::isMine).map(Entry::version);
   }
 
-  private Optional<Written> write(Trefoil store, WriteOptions condition) {
-    Stopwatch begun = store.transport().stopwatch();
-    String earlier = mark;
-    mark = earlier == null ? UUID.randomUUID().toString() : earlier;
-    Value value = Value.of(lock.holder, "text/plain; charset=utf-8; claim=" + mark);
-    try {
-      Written written = store.put(lock.key, value, condition.ttl(lock.ttl));
-      version = written.version();
-      renewed = begun;
-      return Optional.of(written);
-    } catch (RefusedException e) {
-      mark = earlier;
-      return Optional.empty();
-    } catch (NotDoneException e) {
-      mark = earlier;
-      throw e;
-    }
+  private Optional<Written> put(Trefoil store, WriteOptions condition) {
+    return write(
+        store,
+        () -> {
+          Written written = store.put(lock.key, marked(Value.of(lock.holder)), condition.ttl(ttl));
+          version = written.version();
+          return written;
+        });
   }
 
   private boolean findVersion(Trefoil store) {
     Optional<String> mine = readVersion(store);
     mine.ifPresent(found -> version = found);
     return mine.isPresent();
-  }
-
-  private boolean isMine(Entry entry) {
-    String own = mark;
-    return own != null && entry.contentType().contains(own);
-  }
-
-  private static WriteOptions ifVersion(String version) {
-    return WriteOptions.defaults().ifVersion(version);
   }
 }

@@ -177,13 +177,9 @@ final class LockWaiter {
     }
   }
 
-  /**
-   * Tries to take the lock. If the answer was so slow that little of the lock's time is left, the
-   * lock is written again, so that the caller does not get a lock that is about to be lost.
-   */
   private Optional<HeldLock> take() {
     Optional<Written> taken = claim.take(store());
-    while (taken.isPresent() && claim.left().compareTo(lock.ttl.dividedBy(4)) < 0) {
+    while (taken.isPresent() && claim.isAlmostOver()) {
       taken = claim.take(store());
     }
     if (taken.isPresent() && taken.get().fencingToken() == 0) {
@@ -192,7 +188,7 @@ final class LockWaiter {
           "not-understood",
           "the answer has no header Trefoil-Fencing-Token; does a proxy remove it?");
     }
-    return taken.map(written -> HeldLock.keep(lock, claim, written.fencingToken()));
+    return taken.map(written -> new HeldLock(claim, written.fencingToken()));
   }
 
   private void join() {

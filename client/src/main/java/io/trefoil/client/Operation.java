@@ -101,6 +101,11 @@ public final class Operation<T> {
     return check(key, WriteOptions.defaults().ifVersion(version));
   }
 
+  /** Like {@link #checkVersion}: the key must match one of a list of entity tags. */
+  static Operation<Void> checkTags(String key, String tags) {
+    return check(key, WriteOptions.defaults().with("ifMatch", tags));
+  }
+
   /** Like {@link #checkVersion}: the key must have a value. */
   public static Operation<Void> checkPresent(String key) {
     return check(key, WriteOptions.defaults().ifPresent());

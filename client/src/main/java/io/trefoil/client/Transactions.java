@@ -43,11 +43,11 @@ final class Transactions {
   }
 
   /**
-   * Appends a check that the lock's key has a version that this holder wrote.
+   * Appends a check that the lock's key has this holder's value.
    *
-   * <p>Each renewal changes that version, so a failed check does not prove that the lock is lost.
-   * If the key still has the holder's value, a new transaction is sent with the current version.
-   * Only a refusal leads to that. After an unknown outcome, a new transaction could do the writes a
+   * <p>A node of an earlier release compares only the version, which each renewal changes. So if
+   * the key still has the holder's value, a new transaction is sent with the current version. Only
+   * a refusal leads to that. After an unknown outcome, a new transaction could do the writes a
    * second time, so the caller gets the exception.
    */
   private static Answer.Done sendFenced(
@@ -60,7 +60,7 @@ final class Transactions {
     String version = lock.lastVersion();
     for (int attempts = 1; ; attempts++) {
       List<Operation<?>> fenced = new ArrayList<>(operations);
-      fenced.add(Operation.checkVersion(lock.key(), version));
+      fenced.add(lock.check(version));
       try {
         return send(store.until(deadline), fenced, Optional.empty());
       } catch (RefusedException e) {
@@ -71,7 +71,7 @@ final class Transactions {
       version = lock.readVersion(store.until(deadline));
       if (!deadline.allowsRetry(begun, attempts)) {
         throw store.notDone(
-            "contended", "the lock was renewed during each attempt; give it a longer time to live");
+            "contended", "the lock was renewed during each attempt; upgrade the nodes");
       }
     }
   }

@@ -76,7 +76,11 @@ public final class Trefoil implements AutoCloseable {
    */
   final Semaphore queueListings;
 
-  Trefoil(Transport transport, ValueCodec codec, int maxAsyncCalls) {
+  /** Whether watches and live maps wait through an outage at their start. */
+  final boolean awaitsCluster;
+
+  Trefoil(Transport transport, ValueCodec codec, int maxAsyncCalls, boolean awaitsCluster) {
+    this.awaitsCluster = awaitsCluster;
     this.codec = codec;
     this.transport = transport;
     this.queues = new KeyQueues();
@@ -86,6 +90,7 @@ public final class Trefoil implements AutoCloseable {
 
   private Trefoil(Trefoil origin, Duration timeout) {
     this.transport = origin.transport.withTimeout(timeout);
+    this.awaitsCluster = origin.awaitsCluster;
     this.queues = origin.queues;
     this.calls = origin.calls;
     this.codec = origin.codec;
@@ -102,6 +107,16 @@ public final class Trefoil implements AutoCloseable {
    */
   public static Trefoil connect(String... endpoints) {
     return builder().endpoints(endpoints).build();
+  }
+
+  /**
+   * Creates a client from the environment variables that the command line reads, and the chart's
+   * secrets have; see {@link TrefoilBuilder#environment}.
+   *
+   * @throws IllegalArgumentException if {@code TREFOIL_ENDPOINT} is not set, or a variable is wrong
+   */
+  public static Trefoil fromEnvironment() {
+    return builder().environment().build();
   }
 
   /** Returns a builder, for a client with a token, TLS or other settings. */
@@ -515,8 +530,8 @@ public final class Trefoil implements AutoCloseable {
   }
 
   /**
-   * Counts the keys that begin with a prefix. The result is not a snapshot. A large count takes a
-   * second or two for 100,000 keys, and may outlast the client's timeout while a node works on it.
+   * Counts the keys that begin with a prefix. The result is not a snapshot. A large count may
+   * outlast the client's timeout while a node works on it.
    *
    * @param prefix empty for all keys
    */
@@ -568,7 +583,8 @@ public final class Trefoil implements AutoCloseable {
    * begun, so that no later change is missed.
    *
    * @return the watch, which must be closed
-   * @throws NotDoneException if a node refuses the watch, or none begins it within the timeout
+   * @throws NotDoneException if a node refuses the watch, or none begins it within the timeout. See
+   *     {@link TrefoilBuilder#awaitCluster}
    */
   public Watch watch(String key, WatchListener listener, Watch.Option... options) {
     return Watch.start(this, Watch.keyScope(key), listener, listener::onChange, List.of(options));
@@ -607,7 +623,8 @@ public final class Trefoil implements AutoCloseable {
    * returns when the map is filled.
    *
    * @return the map, which must be closed
-   * @throws NotDoneException if the watch cannot begin, or the first listing fails
+   * @throws NotDoneException if the watch cannot begin, or the first listing fails. See {@link
+   *     TrefoilBuilder#awaitCluster}
    */
   public <T> LiveMap<T> liveMap(String prefix, Class<T> type) {
     return liveMap(prefix, type, (key, value) -> {});
@@ -644,6 +661,27 @@ public final class Trefoil implements AutoCloseable {
     return new Election(lock(name));
   }
 
+  /** Like {@link #keepAlive(Map,Duration)}, for one key, with a time to live of 10 s. */
+  public Lease keepAlive(String key, Object value) {
+    return keepAlive(Map.of(key, value), Lease.DEFAULT_TTL);
+  }
+
+  /**
+   * Writes keys that live as long as this process, replacing their old values as {@link #put} does.
+   * They end together when the lease is closed, or one time to live after its last renewal. The
+   * call waits through outages. Each renewal gives the keys new versions, and their media types
+   * have a parameter {@code claim} that marks the holder.
+   *
+   * @param values by key; they must fit into one {@link #transaction(List)}
+   * @param ttl at least a second. The lease outlasts a pause or an outage of half this time
+   * @return the lease, which must be closed
+   * @throws TrefoilException if the cluster rejects the write, the thread is interrupted, or the
+   *     client is closed
+   */
+  public Lease keepAlive(Map<String, ?> values, Duration ttl) {
+    return Lease.begin(this, values, ttl);
+  }
+
   /** The endpoints that the client was built with, in their order. */
   public List<URI> endpoints() {
     return transport.endpoints();
@@ -669,7 +707,8 @@ public final class Trefoil implements AutoCloseable {
 
   /**
    * Ends all running calls and watches, and closes the connections. Later calls fail with a {@link
-   * NotDoneException}. Held locks are not released: they are reported as lost, and expire.
+   * NotDoneException}. Held locks and leases are not released: they are reported as lost, and
+   * expire.
    */
   @Override
   public void close() {
@@ -704,7 +743,7 @@ public final class Trefoil implements AutoCloseable {
     return notDone("interrupted", "interrupted before anything was done");
   }
 
-  private static <T> Optional<T> unlessAbsent(Outcome<T> outcome) {
+  static <T> Optional<T> unlessAbsent(Outcome<T> outcome) {
     return outcome instanceof Outcome.Refused<T> refused
             && refused.problem().name().equals("not-found")
         ? Optional.empty()

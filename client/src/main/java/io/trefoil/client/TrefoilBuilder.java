@@ -13,8 +13,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -32,6 +34,7 @@ public final class TrefoilBuilder {
   private Optional<ObjectMapper> mapper = Optional.empty();
   private Optional<ClusterBinding> binding = Optional.empty();
   private boolean isBulk;
+  private boolean awaitsCluster;
   private boolean isRouting = true;
   private int maxAsyncCalls = 2_048;
   private RequestObserver observer = RequestObserver.NONE;
@@ -61,6 +64,40 @@ public final class TrefoilBuilder {
       endpoints.addAll(List.of(address.toString().split(",")));
     }
     return this;
+  }
+
+  /**
+   * Takes the endpoints from the environment variable {@code TREFOIL_ENDPOINT}, a {@link
+   * #tokenFile} from {@code TREFOIL_TOKEN_FILE} or else a {@link #token} from {@code
+   * TREFOIL_TOKEN}, and a {@link #caFile} from {@code TREFOIL_CA}. Only the first is required.
+   *
+   * @throws IllegalArgumentException if it is not set, or a variable is wrong
+   */
+  public TrefoilBuilder environment() {
+    return environment(System.getenv());
+  }
+
+  TrefoilBuilder environment(Map<String, String> variables) {
+    if (!take(variables, "TREFOIL_ENDPOINT", this::endpoints)) {
+      throw new IllegalArgumentException("the environment variable TREFOIL_ENDPOINT is not set");
+    }
+    take(variables, "TREFOIL_TOKEN", this::token);
+    take(variables, "TREFOIL_TOKEN_FILE", file -> tokenFile(Path.of(file)));
+    take(variables, "TREFOIL_CA", file -> caFile(Path.of(file)));
+    return this;
+  }
+
+  /** Passes a variable to a setter, and returns whether it is set. An empty one is not. */
+  private static boolean take(Map<String, String> variables, String name, Consumer<String> setter) {
+    String value = variables.getOrDefault(name, "").strip();
+    try {
+      if (!value.isEmpty()) {
+        setter.accept(value);
+      }
+      return !value.isEmpty();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+    }
   }
 
   /**
@@ -156,6 +193,17 @@ public final class TrefoilBuilder {
   }
 
   /**
+   * Sets whether a watch or a live map that is opened during an outage waits for the cluster
+   * without a limit, so that an application may start at any time. By default it throws a {@link
+   * NotDoneException} after the {@link #timeout}. A wrong token fails at once in either case.
+   * Locks, elections and leases always wait.
+   */
+  public TrefoilBuilder awaitCluster(boolean isEnabled) {
+    awaitsCluster = isEnabled;
+    return this;
+  }
+
+  /**
    * Tunes the client for large jobs such as imports. Requests are spread over all nodes, even if
    * the client does not know the routes. After a request has reached no node at all, later requests
    * try each node only once, until a node answers again.
@@ -244,6 +292,7 @@ public final class TrefoilBuilder {
             isRouting,
             binding.orElseGet(ClusterBinding::movable)),
         new ValueCodec(mapper),
-        maxAsyncCalls);
+        maxAsyncCalls,
+        awaitsCluster);
   }
 }

@@ -3,6 +3,7 @@ package io.trefoil.client;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.trefoil.client.http.EventListener;
 import io.trefoil.client.http.KeyPath;
+import io.trefoil.client.http.RetryPolicy;
 import io.trefoil.client.http.Transport;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +93,8 @@ public final class Watch implements AutoCloseable {
     }
     watch.thread.start();
     try {
-      watch.begun.get(store.transport().timeout().toNanos(), TimeUnit.NANOSECONDS);
+      Duration patience = store.awaitsCluster ? RetryPolicy.FOREVER : store.transport().timeout();
+      watch.begun.get(patience.toNanos(), TimeUnit.NANOSECONDS);
       return watch;
     } catch (ExecutionException e) {
       throw unchecked(e);

@@ -158,7 +158,7 @@ public final class WriteOptions {
     }
   }
 
-  private WriteOptions with(String field, String value) {
+  WriteOptions with(String field, String value) {
     Map<String, String> more = new HashMap<>(fields);
     more.put(field, Objects.requireNonNull(value, field));
     return new WriteOptions(more, timeout, fence);

@@ -108,7 +108,7 @@ class HeldLockTest extends StandIns {
     Lock lock = store.lock("a").ttl(TTL);
     var claim = new LockClaim(lock);
     assertTrue(claim.take(client(node(ABSENT, WRITTEN))).isPresent());
-    return HeldLock.keep(lock, claim, 1);
+    return new HeldLock(claim, 1);
   }
 
   private static String causeOfLoss(HeldLock held) throws Exception {

@@ -144,7 +144,7 @@ final class BatchOperation {
         switch (method) {
           case GET -> new Operation.Get(key, Consistency.LINEARIZABLE);
           case POST, PUT -> new Operation.Put(key, valueOf(fields, limits), condition);
-          case CHECK -> new Operation.Check(key, condition);
+          case CHECK -> new Operation.Check(key, condition, claimOf(fields));
           case DELETE, DELETE_IF_PRESENT -> new Operation.Delete(key, condition);
           case ADD ->
               new Addition("field", fields::literal).parse(key, limits.valueBytes(), condition);
@@ -218,13 +218,24 @@ final class BatchOperation {
     };
   }
 
-  /// A version as the answers have it, or what the header If-Match takes.
   private static Condition matching(String text) {
-    EntityTags tags =
-        text.equals("*") || text.contains("\"")
-            ? EntityTags.parse("field " + IF_MATCH, text, MAX_TAGS)
-            : new EntityTags(false, List.of(text));
+    EntityTags tags = tagsOf(text);
     return tags.any() ? new Condition.Present() : new Condition.VersionIn(tags.versions());
+  }
+
+  /// A claim is written as a tag, which nodes of earlier releases take for a version of no value.
+  private static Optional<String> claimOf(OperationFields fields) {
+    return fields.text(IF_MATCH).stream()
+        .flatMap(text -> tagsOf(text).tags().stream())
+        .filter(tag -> tag.startsWith("claim="))
+        .findFirst();
+  }
+
+  /// A version as the answers have it, or what the header If-Match takes.
+  private static EntityTags tagsOf(String text) {
+    return text.equals("*") || text.contains("\"")
+        ? EntityTags.parse("field " + IF_MATCH, text, MAX_TAGS)
+        : new EntityTags(false, List.of(text));
   }
 
   private static byte[] encoded(String text) {

@@ -71,7 +71,24 @@ public sealed interface Operation {
   record Inspect(Key key) implements Operation {}
 
   /// Makes its [OperationList] fail unless the condition holds. It cannot be executed on its own.
-  record Check(Key key, Condition condition) implements Operation {}
+  ///
+  /// @param claim a parameter such as `claim=17`. The check also passes for any value whose media
+  ///   type ends with it, so that a lock's holder need not know the version of its last renewal
+  record Check(Key key, Condition condition, Optional<String> claim) implements Operation {
+
+    /// A check of the condition alone.
+    public Check(Key key, Condition condition) {
+      this(key, condition, Optional.empty());
+    }
+
+    /// Whether it passes for a key's visible record.
+    public boolean passes(Optional<Record> current) {
+      Optional<String> type = current.flatMap(Record::value).map(Value::contentType);
+      return condition.holdsFor(current.map(Record::version))
+          || claim.isPresent()
+              && type.filter(each -> each.endsWith("; " + claim.get())).isPresent();
+    }
+  }
 
   /// A function from the records of several keys to writes and a result. It takes effect as a
   /// whole, at one instant (docs/internals/transactions.md). It runs at its coordinator, perhaps

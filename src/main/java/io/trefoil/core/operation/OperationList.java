@@ -82,7 +82,7 @@ public final class OperationList implements Operation.Transaction {
     return switch (request.operation()) {
       case Get _ -> new ChangeResult.Read(current);
       case Operation.Check check ->
-          check.condition().holdsFor(version)
+          check.passes(current)
               ? new ChangeResult.Read(current.map(Record::withoutContent))
               : new ChangeResult.Refused(version);
       case BuiltIn change when !change.condition().holdsFor(version) ->

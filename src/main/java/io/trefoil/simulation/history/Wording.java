@@ -35,7 +35,7 @@ final class Wording {
           of(ProgramCodec.program(call.program()).program()) + of(call.condition());
       case ProgramTransaction transaction -> of(transaction.program());
       case Operation.Inspect(var key) -> "inspect " + key;
-      case Operation.Check(var key, var condition) -> "check " + key + of(condition);
+      case Operation.Check(var key, var condition, _) -> "check " + key + of(condition);
       case OperationList list ->
           list.operations().stream()
               .map(each -> of(each.operation()))

@@ -73,7 +73,7 @@ final class EventStream {
           failedRounds = 0;
           break;
         }
-        if (isFinal(problem)) {
+        if (isFinal(problem) && !Problems.isUnauthenticated(problem)) {
           return Optional.of(problem);
         }
         if (problem.retryAfter().compareTo(requestedPause) > 0) {
@@ -87,11 +87,27 @@ final class EventStream {
           if (cause.name().equals(ClusterBinding.WRONG_CLUSTER) && !cause.isPassing()) {
             return Optional.of(cause);
           }
+          if (isRejected()) {
+            return Optional.of(cause);
+          }
           beginOutage(cause);
         }
       }
       Thread.sleep(RetryPolicy.pause(failedRounds++, requestedPause).toMillis());
     }
+  }
+
+  /**
+   * Whether the credentials are wrong, now that all nodes have failed. While tokens are being
+   * replaced, some nodes reject what others accept. So a stream that has worked also waits for the
+   * nodes that do not answer.
+   */
+  private boolean isRejected() {
+    return hasBegun
+        ? problems.entrySet().stream()
+            .allMatch(
+                each -> each.getKey().isLearned() || Problems.isUnauthenticated(each.getValue()))
+        : Problems.areCredentialsRejected(problems.values());
   }
 
   private boolean isInOtherCluster() {
@@ -125,11 +141,11 @@ final class EventStream {
   /**
    * Whether a problem ends the stream for good. While its nodes are away, a proxy may answer with
    * any status, such as 404. So once the stream has worked, an answer without a problem document is
-   * final only if it is 401 or 403.
+   * final only if it is 403.
    */
   private boolean isFinal(RequestProblem problem) {
     boolean isOfProxy = hasBegun && problem.document().isMissingNode();
-    return isOfProxy ? problem.status() == 401 || problem.status() == 403 : !problem.isPassing();
+    return isOfProxy ? problem.status() == 403 : !problem.isPassing();
   }
 
   /**

@@ -1,11 +1,9 @@
 package io.trefoil.client.http;
 
-import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -13,6 +11,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
@@ -140,7 +139,8 @@ final class Exchange {
     if (!isComplete && !receive(millis, lines)) {
       throw new SocketTimeoutException();
     }
-    return new HttpReply(requireNonNull(head), received == body.length ? body : Arrays.copyOf(body, received));
+    return new HttpReply(
+        requireNonNull(head), received == body.length ? body : Arrays.copyOf(body, received));
   }
 
   private boolean sendOnIdleConnection() throws IOException {

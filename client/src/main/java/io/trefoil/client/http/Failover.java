@@ -19,7 +19,9 @@ import java.util.Set;
  * Failures} what the others have shown.
  *
  * <p>The next attempt begins when every earlier one has failed or is stuck. Only temporary failures
- * lead to another attempt: no answer, 408, 429 and 5xx. Any other answer ends the request.
+ * lead to another attempt: no answer, 408, 429 and 5xx. Any other answer ends the request, except a
+ * 401: while tokens are being replaced, another node may accept this one. So each node is asked
+ * once, and the request ends if none has accepted it.
  *
  * <h2>When the cluster is overloaded</h2>
  *
@@ -221,6 +223,9 @@ final class Failover {
     } else {
       open.withdrawStuck(now);
     }
+    if (rounds.isRoundOver() && failures.areCredentialsRejected() && open.areAllStuck(now)) {
+      return State.OVER;
+    }
     if (!mayRepeat(now) || !rounds.hasMore(now)) {
       return withoutFurtherAttempt(now);
     }
@@ -381,6 +386,7 @@ final class Failover {
     }
     return !open.isEmpty()
         || failures.hasNotDone()
+        || failures.areCredentialsRejected()
         || call.repeat() == Repeat.NEVER && rounds.hasMore(now());
   }
 
@@ -412,7 +418,7 @@ final class Failover {
     if (ProblemReader.isConnectTimeout(problem)) {
       rounds.connectTimedOut(attempt.node);
     }
-    return !problem.isPassing();
+    return !problem.isPassing() && !Problems.isUnauthenticated(problem);
   }
 
   /** Records a failed attempt, and slows down if the cause is overload. */

@@ -34,7 +34,12 @@ final class Failures {
     doubt = WriteDoubt.None.INSTANCE;
   }
 
-  /** Whether an attempt has got an HTTP error with the outcome "not done". */
+  /** Whether a node has rejected the credentials, and no node has shown that it accepts them. */
+  boolean areCredentialsRejected() {
+    return Problems.areCredentialsRejected(problems.values());
+  }
+
+  /** Whether an attempt has got an HTTP error other than 401 with the outcome "not done". */
   boolean hasNotDone() {
     return notDoneNanos > 0;
   }
@@ -58,7 +63,7 @@ final class Failures {
         attempt.node,
         problem,
         (earlier, later) -> Problems.weight(earlier) > Problems.weight(later) ? earlier : later);
-    if (problem.status() != 0) {
+    if (problem.status() != 0 && !Problems.isUnauthenticated(problem)) {
       notDoneNanos = now - attempt.startedAt;
     }
   }

@@ -91,11 +91,22 @@ public final class Problems {
             problems.stream().map(RequestProblem::detail).collect(Collectors.joining("; ")));
   }
 
+  static boolean isUnauthenticated(RequestProblem problem) {
+    return problem.status() == 401;
+  }
+
+  /** Whether some nodes have answered, and all of them with 401. */
+  static boolean areCredentialsRejected(Collection<RequestProblem> problems) {
+    return problems.stream().anyMatch(Problems::isUnauthenticated)
+        && problems.stream().allMatch(each -> each.status() == 0 || isUnauthenticated(each));
+  }
+
   static int weight(RequestProblem problem) {
     if (problem.name().equals(ClusterBinding.WRONG_CLUSTER)) {
       return 2;
     }
-    if (problem.document().isMissingNode()) {
+    // Any other answer shows that a node accepts the credentials.
+    if (problem.document().isMissingNode() || isUnauthenticated(problem)) {
       return problem.status() == 0 ? 0 : 1;
     }
     if (problem.name().equals("not-ready")) {

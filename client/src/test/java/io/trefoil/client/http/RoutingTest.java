@@ -148,7 +148,7 @@ class RoutingTest extends StandIns {
 
   @Test
   void onlyOpenWritesOfTheSameKeyNeedAnotherSession() {
-    Sessions sessions = new Sessions(() -> Instant.EPOCH, () -> 0);
+    Sessions sessions = new Sessions(() -> Instant.EPOCH, () -> 0, pulse -> {});
     Function<String, String> end = name -> name.substring(name.indexOf('.') + 1);
 
     List<String> during =

@@ -5,6 +5,7 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.client.AsyncTrefoil;
 import io.trefoil.client.Entry;
 import io.trefoil.client.HeldLock;
+import io.trefoil.client.Lease;
 import io.trefoil.client.ListOptions;
 import io.trefoil.client.ListedKey;
 import io.trefoil.client.LiveMap;
@@ -203,6 +204,16 @@ public final class ReactiveTrefoil {
   /** See {@link Trefoil#liveMap(String, Class)}. */
   public <T> Uni<LiveMap<T>> liveMap(String prefix, Class<T> type) {
     return call(() -> async.liveMap(prefix, type));
+  }
+
+  /** See {@link Trefoil#keepAlive(String, Object)}. */
+  public Uni<Lease> keepAlive(String key, Object value) {
+    return call(() -> async.keepAlive(key, value));
+  }
+
+  /** See {@link Trefoil#keepAlive(Map, Duration)}. */
+  public Uni<Lease> keepAlive(Map<String, ?> values, Duration ttl) {
+    return call(() -> async.keepAlive(values, ttl));
   }
 
   /** See {@link Trefoil#list(String)}. Pages are read as the subscriber asks for items. */

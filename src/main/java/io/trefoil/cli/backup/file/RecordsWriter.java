@@ -12,7 +12,8 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/// Builds files of a backup in memory, one after the other in the same buffers. For one thread at a time.
+/// Builds files of a backup in memory, one after the other in the same buffers. For one thread at a
+/// time.
 final class RecordsWriter {
 
   /// The end of a file's name.

@@ -43,6 +43,10 @@ public interface TrefoilConfig {
   @WithDefault("true")
   boolean routing();
 
+  /** Whether a watch or a live map that is opened during an outage waits instead of failing. */
+  @WithDefault("false")
+  boolean awaitCluster();
+
   /** How many calls of {@code ReactiveTrefoil} run at once; 2,048 by default. */
   OptionalInt maxAsyncCalls();
 }

@@ -66,6 +66,7 @@ public class TrefoilProducer {
         Trefoil.builder()
             .endpoints(config.endpoints().get())
             .timeout(config.timeout())
+            .awaitCluster(config.awaitCluster())
             .routing(config.routing());
     config.maxAsyncCalls().ifPresent(builder::maxAsyncCalls);
     config.token().ifPresent(builder::token);
