@@ -1,5 +1,8 @@
 package io.trefoil.cli.backup;
 
+import com.google.protobuf.WireFormat;
+import java.util.ArrayList;
+import io.trefoil.cli.backup.file.EncodedRecord;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,7 +61,7 @@ public final class ClusterRecords {
   ///
   /// @param next the query parameters that say where the next page starts; empty after the last
   ///   page
-  record Page(List<Saved> records, Optional<String> next) {}
+  record Page(List<EncodedRecord> records, Optional<String> next) {}
 
   /// The cluster no longer has the whole snapshot.
   static final class SnapshotGoneException extends IOException {
@@ -201,15 +204,25 @@ public final class ClusterRecords {
           page.endpoint()
               + " is too old for this command. Upgrade the nodes, or use the command of their release.");
     }
-    CodedInputStream body = UnsafeByteOperations.unsafeWrap(page.body()).newCodedInput();
-    body.enableAliasing(true); // The values are not copied.
-    return page(SavedPage.parseFrom(body));
+    return page(page.body());
   }
 
-  private static Page page(SavedPage page) {
-    return new Page(
-        page.getRecordsList(),
-        page.hasNextFrom() ? position(page.getNextFrom(), page.getNextAfter()) : Optional.empty());
+  /// Splits a [SavedPage] into its records, which are neither decoded nor copied.
+  private static Page page(byte[] body) throws IOException {
+    CodedInputStream in = UnsafeByteOperations.unsafeWrap(body).newCodedInput();
+    in.enableAliasing(true);
+    List<EncodedRecord> records = new ArrayList<>();
+    int from = -1;
+    String after = "";
+    for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+      switch (WireFormat.getTagFieldNumber(tag)) {
+        case SavedPage.RECORDS_FIELD_NUMBER -> records.add(EncodedRecord.of(in.readBytes()));
+        case SavedPage.NEXT_FROM_FIELD_NUMBER -> from = in.readUInt32();
+        case SavedPage.NEXT_AFTER_FIELD_NUMBER -> after = in.readStringRequireUtf8();
+        default -> in.skipField(tag);
+      }
+    }
+    return new Page(records, from < 0 ? Optional.empty() : position(from, after));
   }
 
   private static Optional<String> position(int from, String after) {

@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.cli.backup.file.EncodedRecord;
 import static io.trefoil.cli.load.RecordOutcome.DIFFERENT;
 import static io.trefoil.cli.load.RecordOutcome.DONE;
 import static io.trefoil.cli.load.RecordOutcome.KEPT;
@@ -132,7 +133,11 @@ final class RestoreRun {
     ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(selection.prefix());
     try (Progress progress = Progress.of(console, "Verifying partitions", partitions).logged()) {
       new SnapshotScan(cluster, snapshot, settings.throttle().maxRequests(), progress)
-          .run(partitions, page -> page.stream().map(SavedRecord::of).forEach(found::add));
+          .run(partitions, page -> {
+ for (EncodedRecord record : page) {
+ found.add(record.decode());
+}
+});
     } catch (ClusterRecords.SnapshotGoneException _) {
       return 0;
     } finally {

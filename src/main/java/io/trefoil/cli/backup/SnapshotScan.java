@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup;
 
+import io.trefoil.cli.backup.file.EncodedRecord;
 import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
@@ -27,7 +28,7 @@ final class SnapshotScan {
   /// Takes the pages in no particular order, on many threads.
   @FunctionalInterface
   interface Sink {
-    void add(List<Saved> page) throws IOException, InterruptedException;
+    void add(List<EncodedRecord> page) throws IOException, InterruptedException;
   }
 
   /// @param clients the number of simultaneous requests
@@ -61,7 +62,7 @@ final class SnapshotScan {
       ClusterRecords.Page page = cluster.read(snapshot, from, to, position);
       sink.add(page.records());
       records.addAndGet(page.records().size());
-      bytes.addAndGet(page.records().stream().mapToLong(SavedRecord::bytesOf).sum());
+      bytes.addAndGet(page.records().stream().mapToLong(EncodedRecord::bytes).sum());
       position = page.next();
     } while (position.isPresent() && !readers.haveFailed());
     progress.step(to - from);

@@ -59,8 +59,8 @@ public final class BackupWriter implements AutoCloseable {
   /// Adds records. It waits if the target is slower than the records come.
   ///
   /// @throws IOException if an earlier file could not be stored
-  public synchronized void add(List<Saved> records) throws IOException, InterruptedException {
-    for (Saved record : records) {
+  public synchronized void add(List<EncodedRecord> records) throws IOException, InterruptedException {
+    for (EncodedRecord record : records) {
       if (file.isFull()) {
         store();
       }

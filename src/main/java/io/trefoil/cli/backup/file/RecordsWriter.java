@@ -1,5 +1,6 @@
 package io.trefoil.cli.backup.file;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.trefoil.service.proto.BackupProto.Entry;
 import io.trefoil.service.proto.BackupProto.Head;
@@ -44,7 +45,7 @@ final class RecordsWriter {
     frames.clear();
     records = 0;
     bytes = 0;
-    write(Entry.newBuilder().setHead(head).build());
+    write(Entry.HEAD_FIELD_NUMBER, head.toByteString());
   }
 
   boolean isFull() {
@@ -52,18 +53,18 @@ final class RecordsWriter {
   }
 
   /// Adds a record to a file that is not full.
-  void add(Saved saved) throws IOException {
+  void add(EncodedRecord saved) throws IOException {
     records++;
-    bytes += SavedRecord.bytesOf(saved);
-    write(Entry.newBuilder().setSaved(saved).build());
+    bytes += saved.bytes();
+    write(Entry.SAVED_FIELD_NUMBER, saved.message());
   }
 
   /// Completes the file, stores it, and begins the next one.
   ///
   /// @param folder the folder of the backup in the target, with a slash at its end
   FileSummary store(BackupTarget target, String folder, String name) throws IOException {
-    write(
-        Entry.newBuilder().setTail(Tail.newBuilder().setRecords(records).setBytes(bytes)).build());
+    Tail tail = Tail.newBuilder().setRecords(records).setBytes(bytes).build();
+    write(Entry.TAIL_FIELD_NUMBER, tail.toByteString());
     byte[] content =
         gzip(
             frames.position(),
@@ -93,10 +94,11 @@ final class RecordsWriter {
     return compressed.toByteArray();
   }
 
-  private void write(Entry entry) throws IOException {
-    int length = entry.getSerializedSize();
+  /// Writes the frame of an [Entry] that has this message in this field.
+  private void write(int field, ByteString message) throws IOException {
+    int length = CodedOutputStream.computeBytesSize(field, message);
     int at = frames.position() + Frames.HEAD_BYTES;
-    entry.writeTo(CodedOutputStream.newInstance(frames.array(), at, length));
+    CodedOutputStream.newInstance(frames.array(), at, length).writeBytes(field, message);
     frames.putInt(length).putInt(Frames.crc(frames.slice(at, length))).position(at + length);
   }
 }

@@ -26,9 +26,9 @@ public record SavedRecord(
         saved.getExpiresAtMillis());
   }
 
-  /// The same as [#bytes], for a message.
-  public static long bytesOf(Saved saved) {
-    return saved.getKeyBytes().size() + (long) saved.getValue().size();
+  /// The record as a backup has it.
+  public EncodedRecord encode() {
+    return new EncodedRecord(message().toByteString(), bytes());
   }
 
   /// The record as a message.

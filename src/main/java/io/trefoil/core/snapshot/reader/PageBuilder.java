@@ -25,10 +25,10 @@ import java.util.Set;
 final class PageBuilder {
 
   /// The approximate size of a page. Its last value may exceed that.
-  private static final int MAX_BYTES = 512 << 10;
+  private static final int MAX_BYTES = 1 << 20;
 
   /// From this size on, nothing more is fetched. What did not fit would have to be read again.
-  private static final int FULL_BYTES = 384 << 10;
+  private static final int FULL_BYTES = 3 << 18;
 
   /// The approximate size of a record in an answer, without key and value.
   private static final int RECORD_BYTES = 150;

@@ -53,7 +53,7 @@ public final class ForeignBackup {
       var writer = new RecordsWriter(origin);
       writer.add(
           new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiries.get(key))
-              .message());
+              .encode());
       files.add(writer.store(target, "", files.size() + RecordsWriter.SUFFIX));
     }
     String at = "2026-11-23T00:00:00Z";

@@ -121,7 +121,7 @@ class RecordsFileTest {
   private byte[] write(List<SavedRecord> records) throws IOException {
     var writer = new RecordsWriter(ORIGIN);
     for (SavedRecord record : records) {
-      writer.add(record.message());
+      writer.add(record.encode());
     }
     summary = writer.store(new FolderTarget(folder), "", NAME);
     return Files.readAllBytes(folder.resolve(NAME));
