@@ -1,17 +1,19 @@
 package io.trefoil.cli.access;
 
+import java.util.function.Function;
+import java.io.IOException;
+import io.trefoil.files.PropertiesText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A machine's new address, as edits of the files that have the old one. All other lines stay as
-/// they are, because an operator may have changed them.
+/// A machine's new address, as edits of the files that have the old one.
 ///
 /// @param nodes the machine's nodes at the old address
 record AddressChange(List<ClusterNode> nodes, String address) {
 
-  private static final String OWN_ADDRESS =
-      "trefoil\\.peer\\.(advertise|host)|quarkus\\.http\\.host";
+  private static final List<String> OWN_ADDRESS =
+      List.of("trefoil.peer.advertise", "trefoil.peer.host", "quarkus.http.host");
 
   /// The nodes at the new address.
   List<ClusterNode> moved() {
@@ -19,27 +21,26 @@ record AddressChange(List<ClusterNode> nodes, String address) {
   }
 
   /// Edits the settings of any node.
-  String inSettings(String text) {
-    for (ClusterNode node : nodes) {
-      String seed = node.movedTo(address).peerAddress();
-      text = replace(text, "trefoil\\.cluster\\.seeds", node.peerAddress(), seed);
+  PropertiesText inSettings(PropertiesText text) throws IOException {
+    for (String key : OWN_ADDRESS) {
+      text = text.edit(key, own -> own.equals(nodes.getFirst().host().address()) ? address : own);
     }
-    return replace(text, OWN_ADDRESS, nodes.getFirst().host().address(), address);
+    return text.edit(ClusterLayout.SEEDS_KEY, seeds -> inList(seeds, ClusterNode::peerAddress));
   }
 
-  /// Edits the endpoints in the line with this key.
-  String inEndpoints(String text, String key) {
-    for (ClusterNode node : nodes) {
-      text = replace(text, Pattern.quote(key), node.endpoint(), node.movedTo(address).endpoint());
-    }
-    return text;
+  /// Edits the endpoints in the setting with this key.
+  PropertiesText inEndpoints(PropertiesText text, String key) throws IOException {
+    return text.edit(key, endpoints -> inList(endpoints, ClusterNode::endpoint));
   }
 
-  /// Replaces a whole item in lines of the form `KEY=ITEM,ITEM`.
-  private static String replace(String text, String keys, String old, String fresh) {
-    return text.replaceAll(
-        "(?m)^(?<before>\\h*(?:%s)\\h*=(?:.*,)?\\h*)%s(?![^,\\s])"
-            .formatted(keys, Pattern.quote(old)),
-        "${before}" + Matcher.quoteReplacement(fresh));
+  /// Replaces the items of the moved nodes in a list with commas.
+  private String inList(String list, Function<ClusterNode, String> item) {
+    for (ClusterNode node : nodes) {
+      list =
+          list.replaceAll(
+              "(?<![^,\\s])" + Pattern.quote(item.apply(node)) + "(?![^,\\s])",
+              Matcher.quoteReplacement(item.apply(node.movedTo(address))));
+    }
+    return list;
   }
 }

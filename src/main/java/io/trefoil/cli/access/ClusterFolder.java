@@ -1,5 +1,6 @@
 package io.trefoil.cli.access;
 
+import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
@@ -57,6 +58,11 @@ final class ClusterFolder {
     void fill(Path folder) throws IOException;
   }
 
+  /// A change of a file of settings.
+  interface Edit {
+    PropertiesText apply(PropertiesText text) throws IOException;
+  }
+
   /// The folder at a path, whether it exists or not.
   ///
   /// @param days for how long the certificates that it issues are valid
@@ -106,9 +112,11 @@ final class ClusterFolder {
 
   /// Gives all nodes, also later ones, these settings.
   void set(List<SharedSetting> settings) throws IOException {
-    Map<ClusterNode, String> texts = texts();
+    Map<ClusterNode, PropertiesText> texts = texts();
     for (SharedSetting setting : settings) {
-      texts.replaceAll((node, text) -> setting.shifted(node.place()).in(text));
+      for (var each : texts.entrySet()) {
+        each.setValue(setting.shifted(each.getKey().place()).in(each.getValue()));
+      }
     }
     NodeFiles.check(texts(), texts);
     for (SharedSetting setting : settings) {
@@ -132,42 +140,42 @@ final class ClusterFolder {
   /// @return the nodes whose settings have changed
   List<ClusterNode> updateSeeds() throws IOException {
     return set(
-        layout().seeds(settingsIn(path.resolve(COMMON)).getProperty(ClusterLayout.SEEDS_KEY, "")));
+        layout().seeds(settingsIn(path.resolve(COMMON)).get(ClusterLayout.SEEDS_KEY)));
   }
 
   /// Writes the folders of more nodes.
   void add(List<ClusterNode> nodes) throws IOException {
     List<SharedSetting> shared = sharedSettings();
-    Map<ClusterNode, String> texts = texts();
+    Map<ClusterNode, PropertiesText> texts = texts();
     for (ClusterNode node : nodes) {
       texts.put(node, textFor(node, shared));
     }
     NodeFiles.check(texts(), texts);
     for (ClusterNode node : nodes) {
-      createWhole(nodeFolder(node), folder -> fill(folder, node, texts.get(node)));
+      createWhole(nodeFolder(node), folder -> fill(folder, node, texts.get(node).toString()));
     }
   }
 
   /// The file of settings of each node.
-  private Map<ClusterNode, String> texts() throws IOException {
-    Map<ClusterNode, String> texts = new LinkedHashMap<>();
+  private Map<ClusterNode, PropertiesText> texts() throws IOException {
+    Map<ClusterNode, PropertiesText> texts = new LinkedHashMap<>();
     for (ClusterNode node : layout().nodes()) {
-      texts.put(node, TextFile.read(nodeFolder(node).resolve(SETTINGS)));
+      texts.put(node, settingsIn(nodeFolder(node).resolve(SETTINGS)));
     }
     return texts;
   }
 
-  private String textFor(ClusterNode node, List<SharedSetting> shared) throws IOException {
-    String common = TextFile.read(path.resolve(COMMON));
+  private PropertiesText textFor(ClusterNode node, List<SharedSetting> shared) throws IOException {
+    PropertiesText common = settingsIn(path.resolve(COMMON));
     for (SharedSetting setting : shared) {
       common = setting.shifted(node.place()).in(common);
     }
-    return common.strip() + "\n\n# This node.\n" + node.settings();
+    return new PropertiesText(common.toString().strip() + "\n\n# This node.\n" + node.settings());
   }
 
   /// The common settings, and those that an operator has added to every node's file.
   private List<SharedSetting> sharedSettings() throws IOException {
-    Properties common = settingsIn(path.resolve(COMMON));
+    PropertiesText common = settingsIn(path.resolve(COMMON));
     List<SharedSetting> shared = new ArrayList<>(listed(common, 0));
     List<List<SharedSetting>> own = new ArrayList<>();
     for (ClusterNode node : layout().nodes()) {
@@ -178,16 +186,16 @@ final class ClusterFolder {
         .flatMap(List::stream)
         .filter(
             each ->
-                !common.containsKey(each.key())
+                !common.values().containsKey(each.key())
                     && own.stream().allMatch(other -> other.contains(each)))
         .forEach(shared::add);
     return shared;
   }
 
-  private static List<SharedSetting> listed(Properties settings, int place) {
-    return settings.stringPropertyNames().stream()
+  private static List<SharedSetting> listed(PropertiesText settings, int place) {
+    return settings.values().keySet().stream()
         .sorted()
-        .map(key -> new SharedSetting(key, settings.getProperty(key)).shifted(-place))
+        .map(key -> new SharedSetting(key, settings.get(key)).shifted(-place))
         .filter(setting -> !setting.isOwn() && !setting.value().isEmpty())
         .toList();
   }
@@ -273,11 +281,11 @@ final class ClusterFolder {
     return edit(path.resolve(COMMON), change::inSettings);
   }
 
-  /// Changes the text of a file, and tells whether that made a difference.
-  static boolean edit(Path file, UnaryOperator<String> change) throws IOException {
-    String before = TextFile.read(file);
-    String after = change.apply(before);
-    if (after.equals(before)) {
+  /// Changes a file of settings, and tells whether that made a difference.
+  static boolean edit(Path file, Edit change) throws IOException {
+    PropertiesText before = settingsIn(file);
+    String after = change.apply(before).toString();
+    if (after.equals(before.toString())) {
       return false;
     }
     write(file.toRealPath(), after);
@@ -328,7 +336,7 @@ final class ClusterFolder {
 
   /// The name of the cluster, and of its context.
   String clusterName() throws IOException {
-    return settingsIn(path.resolve(COMMON)).getProperty("trefoil.cluster.name", "");
+    return settingsIn(path.resolve(COMMON)).get("trefoil.cluster.name");
   }
 
   /// Whether a file lies in another folder of this kind, such as the original of this copy.
@@ -360,16 +368,18 @@ final class ClusterFolder {
   private static ClusterNode nodeIn(Path folder) throws IOException {
     Path file = folder.resolve(SETTINGS);
     try {
-      return ClusterNode.read(folder.getFileName().toString(), settingsIn(file));
+      return ClusterNode.read(folder.getFileName().toString(), settingsIn(file).values());
     } catch (NumberFormatException _) {
       throw new CommandFailedException(ExitCode.USAGE, file + " has a port that is not a number");
     }
   }
 
-  private static Properties settingsIn(Path file) throws IOException {
-    var settings = new Properties();
-    settings.load(new StringReader(TextFile.read(file)));
-    return settings;
+  private static PropertiesText settingsIn(Path file) throws IOException {
+    try {
+      return new PropertiesText(TextFile.read(file));
+    } catch (PropertiesText.MalformedException malformed) {
+      throw new CommandFailedException(ExitCode.USAGE, file + ": " + malformed.getMessage());
+    }
   }
 
   private static boolean isHidden(Path entry) {

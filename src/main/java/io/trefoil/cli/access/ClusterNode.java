@@ -1,5 +1,6 @@
 package io.trefoil.cli.access;
 
+import java.util.Map;
 import io.trefoil.core.model.Address;
 import java.util.List;
 import java.util.Properties;
@@ -31,18 +32,18 @@ record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) 
   /// Reads what [#settings] has written.
   ///
   /// @throws NumberFormatException if a port is not a number
-  static ClusterNode read(String name, Properties settings) {
-    var own = ClusterHost.parse(name + "=" + settings.getProperty("trefoil.peer.advertise", ""));
+  static ClusterNode read(String name, Map<String, String> settings) {
+    var own = ClusterHost.parse(name + "=" + settings.getOrDefault("trefoil.peer.advertise", ""));
     // In a file without the machine, the zone names it, unless an operator has changed that.
     String stem = name.replaceFirst("-[0-9]+$", "");
     String named =
-        settings.getProperty("trefoil.node.machine", settings.getProperty("trefoil.node.zone"));
+        settings.getOrDefault("trefoil.node.machine", settings.get("trefoil.node.zone"));
     String machine = stem.equals(named) ? stem : name;
     return new ClusterNode(
         name,
         new ClusterHost(machine, own.address()),
-        Integer.parseInt(settings.getProperty("trefoil.peer.port", "" + PEER_PORT)),
-        Integer.parseInt(settings.getProperty("quarkus.http.port", "" + CLIENT_PORT)));
+        Integer.parseInt(settings.getOrDefault("trefoil.peer.port", "" + PEER_PORT)),
+        Integer.parseInt(settings.getOrDefault("quarkus.http.port", "" + CLIENT_PORT)));
   }
 
   /// The lines that only this node has. In a rehearsal it listens only at its own address, because

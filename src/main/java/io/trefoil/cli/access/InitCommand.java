@@ -303,22 +303,11 @@ public final class InitCommand extends ResultCommand {
       console.message("the context was not changed, because it uses " + other.get().getParent());
       return;
     }
-    Pattern line =
-        Pattern.compile(
-            "(?m)^(\\h*"
-                + Pattern.quote(folder.clusterName())
-                + "\\.endpoint\\h*=\\h*)([^#\\r\\n]*[^#\\s])");
+    String endpoint = folder.clusterName() + ".endpoint";
     ClusterLayout after = folder.layout();
     Path contexts = ClientProfile.location(environment);
     try {
-      ClusterFolder.edit(
-          contexts,
-          text ->
-              line.matcher(text)
-                  .replaceAll(
-                      found ->
-                          "$1"
-                              + Matcher.quoteReplacement(after.endpoints(found.group(2), before))));
+      ClusterFolder.edit(contexts, text -> text.edit(endpoint, old -> after.endpoints(old, before)));
     } catch (IOException error) {
       console.message("the context was not changed: " + FileErrors.message(contexts, error));
     }

@@ -1,5 +1,6 @@
 package io.trefoil.cli.access;
 
+import io.trefoil.files.PropertiesText;
 import io.smallrye.config.ConfigValidationException;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
@@ -32,12 +33,11 @@ final class NodeFiles {
   ///
   /// @throws CommandFailedException if a node would not start, or if the change would put two
   ///   replicas of a key on one machine
-  static void check(Map<ClusterNode, String> before, Map<ClusterNode, String> after)
-      throws IOException {
+  static void check(Map<ClusterNode, PropertiesText> before, Map<ClusterNode, PropertiesText> after) {
     var files = new NodeFiles();
     for (var each : after.entrySet()) {
-      checkValues(each.getKey(), each.getValue());
-      files.checkNeighbours(each.getKey(), parse(each.getValue()));
+      checkValues(each.getKey(), each.getValue().toString());
+      files.checkNeighbours(each.getKey(), each.getValue());
     }
     if (lacksMachines(after) && !lacksMachines(before)) {
       throw wrong(
@@ -46,25 +46,17 @@ final class NodeFiles {
     }
   }
 
-  private static boolean lacksMachines(Map<ClusterNode, String> texts) throws IOException {
+  private static boolean lacksMachines(Map<ClusterNode, PropertiesText> texts) {
     return machines(texts) < Math.min(texts.size(), replicas(texts));
   }
 
-  private static long machines(Map<ClusterNode, String> texts) {
+  private static long machines(Map<ClusterNode, PropertiesText> texts) {
     return texts.keySet().stream().map(node -> node.host().address()).distinct().count();
   }
 
-  private static int replicas(Map<ClusterNode, String> texts) throws IOException {
-    String any = texts.values().stream().findFirst().orElse("");
-    return parse(any).getProperty(Replication.KEY, "").strip().equals("5")
-        ? 5
-        : ClusterLayout.REPLICAS;
-  }
-
-  private static Properties parse(String text) throws IOException {
-    var settings = new Properties();
-    settings.load(new StringReader(text));
-    return settings;
+  private static int replicas(Map<ClusterNode, PropertiesText> texts) {
+    boolean hasFive = texts.values().stream().limit(1).anyMatch(any -> any.get(Replication.KEY).equals("5"));
+    return hasFive ? 5 : ClusterLayout.REPLICAS;
   }
 
   private static void checkValues(ClusterNode node, String text) {
@@ -78,11 +70,11 @@ final class NodeFiles {
     }
   }
 
-  private void checkNeighbours(ClusterNode node, Properties settings) {
+  private void checkNeighbours(ClusterNode node, PropertiesText settings) {
     for (String key : PORTS) {
-      take(node, key, settings.getProperty(key, ""));
+      take(node, key, settings.get(key));
     }
-    String folder = settings.getProperty(DATA, "");
+    String folder = settings.get(DATA);
     take(node, DATA, folder.startsWith("/") && !folder.contains("${") ? folder : "");
   }
 

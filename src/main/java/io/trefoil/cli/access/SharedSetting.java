@@ -1,5 +1,7 @@
 package io.trefoil.cli.access;
 
+import java.io.IOException;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.runtime.settings.Setting;
@@ -18,9 +20,6 @@ record SharedSetting(String key, String value) {
       Pattern.compile(
           "trefoil\\.(cluster\\.(name|seeds)|node\\.(name|zone|machine)|peer\\.(advertise|host|port))"
               + "|quarkus\\.http\\.(host|port)");
-
-  /// Where a value needs a backslash: before another one, and before what looks like a comment.
-  private static final Pattern ESCAPED = Pattern.compile("\\\\|(?<=\\h)(#|;|//)");
 
   private static final Set<String> PORTS = Set.of("trefoil.resp.port", "trefoil.health-port");
 
@@ -70,16 +69,9 @@ record SharedSetting(String key, String value) {
     return PORTS.contains(key) && value.matches(PORT);
   }
 
-  /// The text of a file with this setting. All other lines stay as they are.
-  String in(String text) {
-    String line =
-        value.isEmpty() ? "" : key + "=" + ESCAPED.matcher(value).replaceAll("\\\\$0") + "\n";
-    Matcher present =
-        Pattern.compile("(?m)^\\h*" + Pattern.quote(key) + "[=:\\h](.*\\\\\\R)*.*\\R?")
-            .matcher(text);
-    return present.find()
-        ? present.replaceAll(Matcher.quoteReplacement(line))
-        : text + (line.isEmpty() || text.endsWith("\n") ? "" : "\n") + line;
+  /// The text of a file with this setting.
+  PropertiesText in(PropertiesText text) throws IOException {
+    return text.with(key, value);
   }
 
   private static CommandFailedException wrong(String predicate) {

@@ -1,5 +1,6 @@
 package io.trefoil.cli.client;
 
+import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.http.Endpoint;
@@ -24,8 +25,7 @@ import java.util.stream.Collectors;
 
 /// What the options of a command line default to: environment variables, else one of the contexts
 /// in the file `~/.config/trefoil/config`. Each of its lines is `CONTEXT.OPTION = VALUE`, and one
-/// line can be `context = CONTEXT`, which chooses the context to use. A `#` after a space begins a
-/// comment.
+/// line can be `context = CONTEXT`, which chooses the context to use.
 public final class ClientProfile {
 
   /// The options that a context can have. All except the first name a file.
@@ -34,11 +34,9 @@ public final class ClientProfile {
 
   private static final String CHOICE = "context";
 
-  private static final Pattern COMMENT = Pattern.compile("\\s+(#.*)?$");
-
   private final Map<String, String> environment;
   private final Path file;
-  private final Properties lines = new Properties();
+  private final Map<String, String> lines = new HashMap<>();
   private final String context;
 
   /// Whether an option names the context. The variables then do not count: they may have the token
@@ -62,7 +60,7 @@ public final class ClientProfile {
       read();
     }
     Optional<String> asked = chosen.or(() -> given("TREFOIL_CONTEXT"));
-    String name = asked.orElseGet(() -> lines.getProperty(CHOICE, ""));
+    String name = asked.orElseGet(() -> lines.getOrDefault(CHOICE, ""));
     if (!name.isEmpty() && !contexts().contains(name)) {
       throw wrong("has no context '" + name + "'; it has " + contexts());
     }
@@ -72,7 +70,7 @@ public final class ClientProfile {
   /// Whether a context has the addresses that an option or a variable names. Otherwise its token
   /// would be sent to another cluster.
   private boolean isFor(String name, List<URI> nodes) {
-    String own = lines.getProperty(name + ".endpoint");
+    String own = lines.get(name + ".endpoint");
     try {
       List<URI> named =
           nodes.isEmpty() ? variable("endpoint").map(Endpoint::parseAll).orElse(nodes) : nodes;
@@ -101,7 +99,7 @@ public final class ClientProfile {
 
   /// The file of the authority that a context names, if it names one.
   public static Optional<Path> authority(Map<String, String> environment, String name) {
-    return Optional.ofNullable(unchosen(environment).lines.getProperty(name + ".ca"))
+    return Optional.ofNullable(unchosen(environment).lines.get(name + ".ca"))
         .map(location(environment)::resolveSibling);
   }
 
@@ -120,14 +118,11 @@ public final class ClientProfile {
 
   private void read() {
     try {
-      lines.load(new StringReader(TextFile.read(file)));
-    } catch (IOException | IllegalArgumentException error) {
-      throw wrong(
-          "cannot be read: "
-              + (error instanceof IOException io ? FileErrors.message(io) : error.getMessage()));
+      lines.putAll(new PropertiesText(TextFile.read(file)).values());
+    } catch (IOException error) {
+      throw wrong("cannot be read: " + FileErrors.message(error));
     }
-    lines.replaceAll((_, value) -> COMMENT.matcher((String) value).replaceFirst(""));
-    for (String key : lines.stringPropertyNames()) {
+    for (String key : lines.keySet()) {
       String option = key.substring(key.lastIndexOf('.') + 1);
       if (!key.equals(CHOICE) && (option.equals(key) || !OPTIONS.contains(option))) {
         throw wrong(
@@ -141,7 +136,7 @@ public final class ClientProfile {
 
   /// The names of all contexts, sorted.
   Set<String> contexts() {
-    return lines.stringPropertyNames().stream()
+    return lines.keySet().stream()
         .filter(key -> !key.equals(CHOICE))
         .map(key -> key.substring(0, key.lastIndexOf('.')))
         .collect(Collectors.toCollection(TreeSet::new));
@@ -175,7 +170,7 @@ public final class ClientProfile {
   }
 
   private Optional<String> line(String option) {
-    return Optional.ofNullable(lines.getProperty(context + "." + option));
+    return Optional.ofNullable(lines.get(context + "." + option));
   }
 
   private CommandFailedException wrong(String predicate) {

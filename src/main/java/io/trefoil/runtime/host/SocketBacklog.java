@@ -22,9 +22,6 @@ import java.util.concurrent.TimeUnit;
 @ChannelHandler.Sharable
 final class SocketBacklog extends ChannelInboundHandlerAdapter {
 
-  /// Netty accepts so many connections of a listener in one poll, if that many wait.
-  private static final int ACCEPTS_PER_POLL = 16;
-
   /// The JDK reports at most so many sockets in one poll. The others come first in the next.
   private static final int SOCKETS_PER_POLL = 1_024;
 
@@ -68,13 +65,13 @@ final class SocketBacklog extends ChannelInboundHandlerAdapter {
     listener.fireChannelRead(connection);
   }
 
-  /// Ends when a poll has emptied the listeners' queues, or more has come than they can hold.
+  /// Ends when a poll has found the listeners' queues empty, or more has come than they can hold.
   private Future<Void> accept() {
     int before = accepted;
     return poll(context.nettyEventLoop(), 1)
         .compose(
             _ ->
-                accepted - before < ACCEPTS_PER_POLL
+                accepted == before
                         || accepted > (long) NetUtil.SOMAXCONN * listeners.size()
                     ? Future.succeededFuture()
                     : accept());

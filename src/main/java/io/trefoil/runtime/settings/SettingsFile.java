@@ -1,5 +1,6 @@
 package io.trefoil.runtime.settings;
 
+import io.trefoil.files.PropertiesText;
 import io.trefoil.files.FileErrors;
 import io.trefoil.files.TextFile;
 import java.io.File;
@@ -12,14 +13,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/// A file of settings, in the syntax of Java's [Properties]. That syntax accepts any text, and
-/// often gives it another meaning than its author sees. This class drops invisible characters
-/// around names and values, and refuses the lines that would be misread or ignored. No message
-/// shows a value, because it may be a secret.
+/// A node's file of settings. Its [syntax][PropertiesText] accepts any text, and often gives it
+/// another meaning than its author sees. This class refuses the lines that would be misread or
+/// ignored. No message shows a value, because it may be a secret.
 final class SettingsFile {
 
-  private static final Pattern INVISIBLE_ENDS = Pattern.compile("^[\\h\\p{Cf}]+|[\\h\\p{Cf}]+$");
-  private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\$");
   private static final Pattern PROFILE_OR_INDEX = Pattern.compile("^%[^.]+\\.|\\[\\d+]$");
   private static final Pattern OF_A_LIBRARY = Pattern.compile("(quarkus|smallrye|mp)\\..+");
 
@@ -27,8 +25,8 @@ final class SettingsFile {
   private static final List<Map.Entry<Pattern, String>> MISTAKES =
       List.of(
           mistake(
-              "\\h(#|;|//)",
-              "has a comment behind its value; move it to a line of its own that begins with #."
+              "\\h(;|//)",
+              "has a comment behind its value; begin it with #."
                   + " If it belongs to the value, put a backslash before it"),
           mistake("^[^=:]+[=:]\\h*[\"'“‘].*[\"'”’]$", "has its value in quotes; remove them"),
           mistake(
@@ -56,17 +54,10 @@ final class SettingsFile {
   SettingsFile(Path path, String text) {
     this.path = path;
     this.text = text;
-    List<String> lines = text.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      int number = i + 1;
-      String line = lines.get(i);
-      if (visible(line).isEmpty() || "#!".indexOf(visible(line).charAt(0)) >= 0) {
-        continue;
-      }
-      while (CONTINUED.matcher(line).find() && i + 1 < lines.size()) {
-        line = line.substring(0, line.length() - 1) + lines.get(++i).stripLeading();
-      }
-      add(line, number);
+    try {
+      new PropertiesText(text).entries().forEach(this::add);
+    } catch (PropertiesText.MalformedException malformed) {
+      throw wrong("A line", "has a single backslash; write it twice", malformed.line);
     }
   }
 
@@ -89,37 +80,29 @@ final class SettingsFile {
     return number == null ? message : message.replaceFirst("\\.?$", "") + where(number) + ".";
   }
 
-  private void add(String line, int number) {
-    var parsed = new Properties();
-    try {
-      parsed.load(new StringReader(line));
-    } catch (IllegalArgumentException | IOException _) {
-      throw wrong("A line", "has a single backslash; write it twice", number);
+  private void add(PropertiesText.Entry entry) {
+    String name = entry.name();
+    String value = entry.value();
+    int number = entry.line();
+    requireKnown(name, number);
+    for (var mistake : MISTAKES) {
+      if (mistake.getKey().matcher(entry.typed()).find()) {
+        throw wrong(name, mistake.getValue(), number);
+      }
     }
-    for (String typed : parsed.stringPropertyNames()) {
-      String name = visible(typed);
-      String typedValue = parsed.getProperty(typed);
-      String value = visible(typedValue);
-      requireKnown(name, number);
-      for (var mistake : MISTAKES) {
-        if (mistake.getKey().matcher(visible(line)).find()) {
-          throw wrong(name, mistake.getValue(), number);
-        }
-      }
-      // The data may be in a folder whose name really has the space.
-      if (!value.equals(typedValue) && new File(typedValue).exists()) {
-        throw wrong(
-            name,
-            "has a space at an end of its value, and so has the name of a file or folder;"
-                + " remove the space from both",
-            number);
-      }
-      if (!values.getOrDefault(name, value).equals(value)) {
-        throw wrong(name, "has another value in line " + numbers.get(name), number);
-      }
-      values.put(name, value);
-      numbers.put(name, number);
+    // The data may be in a folder whose name really has the space.
+    if (!value.equals(entry.typedValue()) && new File(entry.typedValue()).exists()) {
+      throw wrong(
+          name,
+          "has a space at an end of its value, and so has the name of a file or folder;"
+              + " remove the space from both",
+          number);
     }
+    if (!values.getOrDefault(name, value).equals(value)) {
+      throw wrong(name, "has another value in line " + numbers.get(name), number);
+    }
+    values.put(name, value);
+    numbers.put(name, number);
   }
 
   /// A name of the author's own is in order if a value uses it, as in `${folder}/data`.
@@ -151,10 +134,6 @@ final class SettingsFile {
 
   private String where(int number) {
     return " (line " + number + " of " + path + ")";
-  }
-
-  private static String visible(String text) {
-    return INVISIBLE_ENDS.matcher(text).replaceAll("");
   }
 
   private static Map.Entry<Pattern, String> mistake(String pattern, String complaint) {

@@ -59,6 +59,7 @@ class SettingsFileTest {
         "\uFEFF\uFEFF# joined\n  " + DATA + " : store",
         DATA + "=store\r#" + DATA + "=old\r",
         DATA + "=st\\\r\n  ore\r\n" + DATA + "=store",
+        DATA + "=store # or " + DATA + "=old",
         "own=sto\n" + DATA + "=${own}re",
         "%prod." + DATA + "=store"
       })
@@ -96,7 +97,7 @@ class SettingsFileTest {
         "QUARKUS_HTTP_PORT=12                       | names no setting",
         "export TREFOIL_LEASE=12s                   | names no setting",
         "12121212                                   | names no setting",
-        RESTORE + "=true # for the restore | " + RESTORE + " has a comment",
+        RESTORE + "=true // for the restore | " + RESTORE + " has a comment",
         DATA + "=\"12\"                  | in quotes",
         DATA + "=12trefoil.lease=3s      | another setting in its value",
         DATA + "=~/12                    | only a shell knows",

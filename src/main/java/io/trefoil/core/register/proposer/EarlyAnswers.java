@@ -27,6 +27,7 @@ final class EarlyAnswers {
         context.directory().distanceMillis() > 0
             && context.directory().version() >= Vote.VERSION
             && Quorum.isMetByAnyTwo(voters)
+            && voters.contains(context.self())
             && evaluation.proposal().payloadBytes() <= MAX_BYTES;
     this.evaluation = evaluation;
     this.batches =

@@ -1,4 +1,4 @@
-package io.trefoil.cli;
+package io.trefoil.api.access;
 
 import com.oracle.svm.core.annotate.Alias;
 import com.oracle.svm.core.annotate.Substitute;
