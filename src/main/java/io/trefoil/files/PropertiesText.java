@@ -22,9 +22,11 @@ public final class PropertiesText {
   private static final Pattern INVISIBLE_ENDS = Pattern.compile("^[\\h\\p{Cf}]+|[\\h\\p{Cf}]+$");
   private static final Pattern COMMENT = Pattern.compile("(?<!\\h)\\h++#.*", Pattern.DOTALL);
   private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\$");
-  private static final Pattern BEFORE_VALUE = Pattern.compile("[\\h\\p{Cf}]*[^=:\\h]*\\h*[=:]?\\h*");
+  private static final Pattern BEFORE_VALUE =
+      Pattern.compile("[\\h\\p{Cf}]*[^=:\\h]*\\h*[=:]?\\h*");
 
-  /// Where a value needs a backslash: before another one, and before what looks like a separator or a comment.
+  /// Where a value needs a backslash: before another one, and before what looks like a separator or
+  /// a comment.
   private static final Pattern TO_ESCAPE = Pattern.compile("\\\\|^[=:#]|(?<=\\h)(#|;|//)");
 
   private final String text;
@@ -79,7 +81,15 @@ public final class PropertiesText {
       for (var each : parse(typed, first).entrySet()) {
         String name = visible((String) each.getKey());
         int valueEnd = line.start() + part.length();
-        entries.add(new Entry(first, visible(typed), name, (String) each.getValue(), start, valueEnd, line.end()));
+        entries.add(
+            new Entry(
+                first,
+                visible(typed),
+                name,
+                (String) each.getValue(),
+                start,
+                valueEnd,
+                line.end()));
       }
     }
   }

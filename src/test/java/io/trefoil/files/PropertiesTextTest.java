@@ -21,14 +21,17 @@ class PropertiesTextTest {
     var text = new PropertiesText(TYPED);
     assertEquals(Map.of("a", "3", "b", "x#y #z", "c", ""), text.values());
     assertEquals("1,2", text.entries().getFirst().value());
-    assertEquals(List.of(2, 5, 7, 8), text.entries().stream().map(PropertiesText.Entry::line).toList());
+    assertEquals(
+        List.of(2, 5, 7, 8), text.entries().stream().map(PropertiesText.Entry::line).toList());
   }
 
   @Test
   void anEditKeepsEverythingButTheValue() throws IOException {
-    PropertiesText text = new PropertiesText(TYPED).with("a", "4").with("b", "").with("c", "5").with("d", "6");
+    PropertiesText text =
+        new PropertiesText(TYPED).with("a", "4").with("b", "").with("c", "5").with("d", "6");
     assertEquals(
-        "\uFEFF# a=0\r\na = 4 # two, or C:\\\r\n\r\n! c\r\nc=5\r\na = 4\t#\nd=6\n", text.toString());
+        "\uFEFF# a=0\r\na = 4 # two, or C:\\\r\n\r\n! c\r\nc=5\r\na = 4\t#\nd=6\n",
+        text.toString());
     assertEquals(TYPED, new PropertiesText(TYPED).edit("a", same -> same).toString());
   }
 
@@ -51,6 +54,10 @@ class PropertiesTextTest {
   @Test
   void aSingleBackslashNamesItsLine() {
     assertEquals(
-        2, assertThrows(PropertiesText.MalformedException.class, () -> new PropertiesText("a=1\nb=C:\\users")).line);
+        2,
+        assertThrows(
+                PropertiesText.MalformedException.class,
+                () -> new PropertiesText("a=1\nb=C:\\users"))
+            .line);
   }
 }

@@ -1,9 +1,9 @@
 package io.trefoil.cli.access;
 
-import java.util.function.Function;
-import java.io.IOException;
 import io.trefoil.files.PropertiesText;
+import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,17 +1,16 @@
 package io.trefoil.cli.access;
 
-import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.files.AtomicFile;
 import io.trefoil.files.Folders;
 import io.trefoil.files.OwnerOnly;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.files.TextFile;
 import io.trefoil.runtime.access.NodeCertificate;
 import io.trefoil.runtime.access.TokenTable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -24,8 +23,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,8 +136,7 @@ final class ClusterFolder {
   ///
   /// @return the nodes whose settings have changed
   List<ClusterNode> updateSeeds() throws IOException {
-    return set(
-        layout().seeds(settingsIn(path.resolve(COMMON)).get(ClusterLayout.SEEDS_KEY)));
+    return set(layout().seeds(settingsIn(path.resolve(COMMON)).get(ClusterLayout.SEEDS_KEY)));
   }
 
   /// Writes the folders of more nodes.

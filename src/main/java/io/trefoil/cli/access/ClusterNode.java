@@ -1,9 +1,8 @@
 package io.trefoil.cli.access;
 
-import java.util.Map;
 import io.trefoil.core.model.Address;
 import java.util.List;
-import java.util.Properties;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /// One node and its place. Its settings name its machine, so that the replicas of a key are on
@@ -36,8 +35,7 @@ record ClusterNode(String name, ClusterHost host, int peerPort, int clientPort) 
     var own = ClusterHost.parse(name + "=" + settings.getOrDefault("trefoil.peer.advertise", ""));
     // In a file without the machine, the zone names it, unless an operator has changed that.
     String stem = name.replaceFirst("-[0-9]+$", "");
-    String named =
-        settings.getOrDefault("trefoil.node.machine", settings.get("trefoil.node.zone"));
+    String named = settings.getOrDefault("trefoil.node.machine", settings.get("trefoil.node.zone"));
     String machine = stem.equals(named) ? stem : name;
     return new ClusterNode(
         name,

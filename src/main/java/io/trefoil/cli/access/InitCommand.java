@@ -19,8 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -307,7 +305,8 @@ public final class InitCommand extends ResultCommand {
     ClusterLayout after = folder.layout();
     Path contexts = ClientProfile.location(environment);
     try {
-      ClusterFolder.edit(contexts, text -> text.edit(endpoint, old -> after.endpoints(old, before)));
+      ClusterFolder.edit(
+          contexts, text -> text.edit(endpoint, old -> after.endpoints(old, before)));
     } catch (IOException error) {
       console.message("the context was not changed: " + FileErrors.message(contexts, error));
     }

@@ -1,20 +1,17 @@
 package io.trefoil.cli.access;
 
-import io.trefoil.files.PropertiesText;
 import io.smallrye.config.ConfigValidationException;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.cli.serve.StartFailure;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.runtime.settings.InvalidSettingException;
 import io.trefoil.runtime.settings.Replication;
 import io.trefoil.runtime.settings.SettingsReader;
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /// Checks the settings that the nodes of a cluster would have, before any is written.
 final class NodeFiles {
@@ -33,7 +30,8 @@ final class NodeFiles {
   ///
   /// @throws CommandFailedException if a node would not start, or if the change would put two
   ///   replicas of a key on one machine
-  static void check(Map<ClusterNode, PropertiesText> before, Map<ClusterNode, PropertiesText> after) {
+  static void check(
+      Map<ClusterNode, PropertiesText> before, Map<ClusterNode, PropertiesText> after) {
     var files = new NodeFiles();
     for (var each : after.entrySet()) {
       checkValues(each.getKey(), each.getValue().toString());
@@ -55,7 +53,8 @@ final class NodeFiles {
   }
 
   private static int replicas(Map<ClusterNode, PropertiesText> texts) {
-    boolean hasFive = texts.values().stream().limit(1).anyMatch(any -> any.get(Replication.KEY).equals("5"));
+    boolean hasFive =
+        texts.values().stream().limit(1).anyMatch(any -> any.get(Replication.KEY).equals("5"));
     return hasFive ? 5 : ClusterLayout.REPLICAS;
   }
 

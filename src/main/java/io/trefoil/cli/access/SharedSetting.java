@@ -1,12 +1,11 @@
 package io.trefoil.cli.access;
 
-import java.io.IOException;
-import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.runtime.settings.Setting;
+import java.io.IOException;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A setting that all nodes of a cluster have. If it is a port, the nodes of one machine get

@@ -1,13 +1,12 @@
 package io.trefoil.cli.backup;
 
-import io.trefoil.cli.backup.file.EncodedRecord;
 import static io.trefoil.cli.load.RecordOutcome.DIFFERENT;
 import static io.trefoil.cli.load.RecordOutcome.DONE;
 import static io.trefoil.cli.load.RecordOutcome.KEPT;
 import static io.trefoil.cli.load.RecordOutcome.MISSING;
 
 import io.trefoil.cli.backup.file.Backup;
-import io.trefoil.cli.backup.file.SavedRecord;
+import io.trefoil.cli.backup.file.EncodedRecord;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Console;
 import io.trefoil.cli.console.ExitCode;
@@ -133,11 +132,13 @@ final class RestoreRun {
     ClusterRecords.Snapshot snapshot = cluster.takeSnapshot(selection.prefix());
     try (Progress progress = Progress.of(console, "Verifying partitions", partitions).logged()) {
       new SnapshotScan(cluster, snapshot, settings.throttle().maxRequests(), progress)
-          .run(partitions, page -> {
- for (EncodedRecord record : page) {
- found.add(record.decode());
-}
-});
+          .run(
+              partitions,
+              page -> {
+                for (EncodedRecord record : page) {
+                  found.add(record.decode());
+                }
+              });
     } catch (ClusterRecords.SnapshotGoneException _) {
       return 0;
     } finally {

@@ -1,11 +1,9 @@
 package io.trefoil.cli.backup;
 
 import io.trefoil.cli.backup.file.EncodedRecord;
-import io.trefoil.cli.backup.file.SavedRecord;
 import io.trefoil.cli.client.Workers;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.Progress;
-import io.trefoil.service.proto.BackupProto.Saved;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,12 @@
 package io.trefoil.cli.client;
 
-import io.trefoil.files.PropertiesText;
 import io.trefoil.cli.console.CommandFailedException;
 import io.trefoil.cli.console.ExitCode;
 import io.trefoil.client.http.Endpoint;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.files.TextFile;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -17,10 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// What the options of a command line default to: environment variables, else one of the contexts

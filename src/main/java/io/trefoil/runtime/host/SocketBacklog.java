@@ -71,8 +71,7 @@ final class SocketBacklog extends ChannelInboundHandlerAdapter {
     return poll(context.nettyEventLoop(), 1)
         .compose(
             _ ->
-                accepted == before
-                        || accepted > (long) NetUtil.SOMAXCONN * listeners.size()
+                accepted == before || accepted > (long) NetUtil.SOMAXCONN * listeners.size()
                     ? Future.succeededFuture()
                     : accept());
   }

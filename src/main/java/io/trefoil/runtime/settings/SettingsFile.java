@@ -1,16 +1,14 @@
 package io.trefoil.runtime.settings;
 
-import io.trefoil.files.PropertiesText;
 import io.trefoil.files.FileErrors;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.files.TextFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.regex.Pattern;
 
 /// A node's file of settings. Its [syntax][PropertiesText] accepts any text, and often gives it

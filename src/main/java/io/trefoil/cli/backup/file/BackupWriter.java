@@ -1,7 +1,6 @@
 package io.trefoil.cli.backup.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.trefoil.service.proto.BackupProto.Saved;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +58,8 @@ public final class BackupWriter implements AutoCloseable {
   /// Adds records. It waits if the target is slower than the records come.
   ///
   /// @throws IOException if an earlier file could not be stored
-  public synchronized void add(List<EncodedRecord> records) throws IOException, InterruptedException {
+  public synchronized void add(List<EncodedRecord> records)
+      throws IOException, InterruptedException {
     for (EncodedRecord record : records) {
       if (file.isFull()) {
         store();

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.trefoil.service.proto.BackupProto.Entry;
 import io.trefoil.service.proto.BackupProto.Head;
-import io.trefoil.service.proto.BackupProto.Saved;
 import io.trefoil.service.proto.BackupProto.Tail;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
