@@ -35,8 +35,7 @@ import java.util.function.Function;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /// Identifies the [Caller] of a request, either by a token in the file `trefoil.security.tokens` or
-/// by the answer of an identity provider (docs/internals/architecture.md). The file is read again
-/// when it changes.
+/// by the answer of an identity provider. The file is read again when it changes.
 @Singleton
 public final class Authenticator {
 

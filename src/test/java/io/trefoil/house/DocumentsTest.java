@@ -41,9 +41,9 @@ class DocumentsTest {
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git");
 
   @Test
-  void allDocumentsHaveAtMost80000Words() {
+  void allDocumentsHaveAtMost70000Words() {
     long words = words(".");
-    assertTrue(words <= 80_000, () -> words + " words; say each thing once");
+    assertTrue(words <= 70_000, () -> words + " words; say each thing once");
   }
 
   @Test

@@ -32,9 +32,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jboss.logging.Logger;
 
-/// Gives the ports for clients their TLS, from the files of `trefoil.tls`
-/// (docs/internals/architecture.md). A new connection gets what the files last had that was usable.
-/// Open connections are left alone.
+/// Gives the ports for clients their TLS, from the files of `trefoil.tls`. A new connection gets
+/// what the files last had that was usable. Open connections are left alone.
 @Singleton
 public class ServerTls implements HttpServerOptionsCustomizer {
 

@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trefoil chart-secrets`: the job that the Helm chart runs before each installation, upgrade and
-/// rollback (docs/internals/architecture.md). It writes only what has changed, and replaces a token
-/// only if it was revoked, or if its Secret has the annotation `trefoil.io/replace`. That
-/// annotation then gets the hash of the old token, which works until the annotation is removed.
+/// rollback. It writes only what has changed, and replaces a token only if it was revoked, or if
+/// its Secret has the annotation `trefoil.io/replace`. That annotation then gets the hash of the
+/// old token, which works until the annotation is removed.
 ///
 /// A token is revoked when its line leaves the token file. Its hash is then kept beside the file,
 /// so that no earlier revision brings it back. The job cannot simply empty the Secret of a client

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /// A small shell process that stops the command when `trefoil lock` can no longer do so: a dead
-/// man's switch (docs/internals/architecture.md). It runs in a session of its own, so signals to
-/// the caller's process group do not reach it.
+/// man's switch. It runs in a session of its own, so signals to the caller's process group do not
+/// reach it.
 ///
 /// The guard reads requests from a pipe. Each request is a line `SECONDS SIGNAL TARGET`: send this
 /// signal, and wait at most so many seconds for the next request. If the pipe closes (`trefoil

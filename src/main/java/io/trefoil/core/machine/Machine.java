@@ -7,6 +7,10 @@ import io.trefoil.core.model.Check;
 /// production and in the simulator. It is not thread-safe; its host calls it for one input at a
 /// time.
 ///
+/// Each protocol has sealed types for its messages, timers and writes, which makes every `switch`
+/// exhaustive. On the class path, a sealed type cannot permit types of another package. So this
+/// interface is generic in these three types, and `core.node` wraps them.
+///
 /// @param <M> the protocol's messages
 /// @param <A> its alarms
 /// @param <W> what it writes to disk

@@ -11,7 +11,15 @@ package io.trefoil.core.model;
 /// | 14 | every node votes only with a lease; the members' machines, the decommissioned nodes and the cluster's descent, in the map; the refusal of a restore's late writes; an overwrite without a prepare at other voters; a restore by pages, summaries for counts, and digests of snapshots |
 /// | 15 | staged locks; votes that a coordinator counts itself; sizes in the index, and counts and snapshots by the kept checksums |
 ///
-/// CONTRIBUTING.md says how to add a version, and when to remove one.
+/// CONTRIBUTING.md says how to add a version.
+///
+/// To remove the ways that a published release no longer needs:
+///
+/// - Set `OLDEST_RECEIVED` to that release's `OLDEST`, with which it marks the first packet of each
+///   stream. The simulator has no streams, so only `TransportTest` and `bench/roll.py` notice a
+///   mistake.
+/// - Raise `OLDEST` to that release's `NEWEST`. Empty `NEWER_FIELDS`, and delete `packets.txt` and
+///   `schema.txt` of the releases before it.
 public final class ClusterVersion {
 
   /// The oldest version of a data directory, or of the map in it. It never rises: what users have

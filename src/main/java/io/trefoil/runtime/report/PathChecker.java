@@ -32,6 +32,9 @@ import java.util.random.RandomGenerator;
 ///
 /// Only a reply counts against TCP, so a member that is frozen or gone is not blamed. Any large
 /// data counts for TCP, so a stream that is merely slow or full is not blamed either.
+///
+/// A node makes at most five checks a second, so in a cluster of more than 100 members each path is
+/// checked less often.
 final class PathChecker {
 
   private static final long SECOND = 1_000_000_000;

@@ -25,7 +25,7 @@ public interface RespSettings {
   Duration timeout();
 
   /// Whether FLUSHALL, and FLUSHDB in database 0, are allowed. They also delete the keys of HTTP
-  /// clients, including locks and their fencing counters.
+  /// clients, including locks.
   @WithDefault("false")
   boolean flushAll();
 

@@ -26,6 +26,12 @@ import org.rocksdb.RocksDBException;
 /// acknowledged data. Record boundaries are unknown there, so a note is found by the *salt* on both
 /// its sides: a random number, which no client can know and put into a value. The salt has a synced
 /// file of its own, because the hole may be in the first entry.
+///
+/// The log is cut off at a bad record only if:
+///
+/// - the record looks torn: the file ends in it, or one of its sectors is all zeros;
+/// - the entries before it reach the watermark; and
+/// - no later note says that it was synced.
 final class LogCheck {
 
   private static final String SALT_FILE = "salt";

@@ -126,6 +126,9 @@ public record DeclaredSetting(String key, Method method) {
     if (method.getReturnType().isEnum()) {
       return choices().collect(joining("`, `", "`", "`"));
     }
+    if (name().equals("cluster.replication")) {
+      return "3, 5";
+    }
     return method.getReturnType() == boolean.class ? "`true`, `false`" : "text";
   }
 

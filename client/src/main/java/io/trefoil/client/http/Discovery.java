@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Keeps a client's {@link Routes} and its list of nodes current, for as long as the client is used
- * (docs/internals/architecture.md). No request waits for it. Without routing it only probes the
- * nodes, so that the client notices a cluster that replaces its own.
+ * Keeps a client's {@link Routes} and its list of nodes current, for as long as the client is used.
+ * No request waits for it. Without routing it only probes the nodes, so that the client notices a
+ * cluster that replaces its own.
  *
  * <p>The addresses that members advertise are <i>learned</i> only if the application has configured
  * one of them. Otherwise there is a proxy or a tunnel in between, which the client must not bypass.

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which calls to one node share a request (docs/internals/architecture.md). Thread-safe.
+ * Decides which calls to one node share a request. Thread-safe.
  *
  * <p>HTTP is half of a read's cost, so a busy client gains much by sending many calls in one {@link
  * SharedRequest}. But a call should wait for others only when it would otherwise wait at the node.

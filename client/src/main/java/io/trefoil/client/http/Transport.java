@@ -14,8 +14,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends any HTTP request to the nodes of a cluster, and fails over between them
- * (docs/internals/architecture.md). Thread-safe.
+ * Sends any HTTP request to the nodes of a cluster, and fails over between them. Thread-safe.
  *
  * <p>The methods block. They return a failure as a value with a {@link RequestProblem}, and do not
  * throw it. An interrupt ends a request with the problem {@code interrupted}, and the thread's

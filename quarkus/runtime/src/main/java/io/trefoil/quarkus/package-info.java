@@ -1,4 +1,7 @@
-/** What a Quarkus application can inject beside the blocking client (docs/guides/quarkus.md). */
+/// What a Quarkus application can inject beside the blocking client (docs/guides/quarkus.md).
+///
+/// The Quarkus extension wraps the ordinary client, so that the rules for safe retries exist only
+/// once.
 @NullMarked
 package io.trefoil.quarkus;
 

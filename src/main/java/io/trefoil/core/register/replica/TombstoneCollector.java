@@ -49,6 +49,9 @@ import java.util.TreeMap;
 /// newer was promised, and once the time of its ballot has passed ([#due]). Ballots are drawn from
 /// the clock, so without the delay the floor would be so recent that it would refuse proposers
 /// whose clocks are slightly behind.
+///
+/// It also stays while the partition moves, is being copied, or waits for an absent replica
+/// (docs/internals/recovery.md#reconciliation).
 public final class TombstoneCollector {
 
   /// The approximate memory of one queued tombstone, apart from its key.

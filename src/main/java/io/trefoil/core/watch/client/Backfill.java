@@ -5,6 +5,18 @@ import io.trefoil.core.watch.protocol.WatchMessage.Changes;
 /// A voter sends only the changes of this node's [Interests]. So for new interests, the part of its
 /// log that was read already is read again: a *backfill*. It leads from [Idle] through [Requested]
 /// and [Reading] back to [Idle].
+///
+/// Until a slower replica has caught up for the new key, these rules keep a watcher from relying on
+/// a log that nobody has read for it:
+///
+/// - A response counts only for the keys that were in the filter when it was made.
+/// - No mark passes the place where the log was when the key was added. If the log has dropped
+///   changes since then, it has a gap.
+/// - A resumed watcher keeps its own mark, and no watcher is renewed.
+///
+/// A change that was read for one watched key or prefix is not read again for another, or it could
+/// take the place of a newer one. Changes from before a watch hold no mark back and cause no
+/// rewrite, unless a resuming watcher may have missed them.
 sealed interface Backfill {
 
   /// An offset after all changes, which therefore limits nothing.
