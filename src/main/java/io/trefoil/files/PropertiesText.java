@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /// The text of a file of settings, which can be read and edited. Immutable.
 ///
 /// The syntax is that of Java's [Properties], with two additions: a `#` after a space begins a
-/// comment, and invisible characters around a name or a value do not count. An edit changes only
-/// the value, because the rest is as an operator has written it.
+/// comment, and invisible characters around a name or a value do not count. An edit keeps all other
+/// lines, and the setting's name, separator and comment, because an operator has written them.
 public final class PropertiesText {
 
   private static final Pattern LINE = Pattern.compile("(?<content>[^\\r\\n]*)(\\r\\n?|\\n|\\z)");
@@ -135,8 +135,10 @@ public final class PropertiesText {
     if (value.isEmpty() || values().containsKey(name)) {
       return edit(name, _ -> value);
     }
-    String last = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
-    return new PropertiesText(text + last + name + "=" + escaped(value) + "\n");
+    String ended = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
+    // After a final backslash, the new line would continue the last value.
+    String gap = CONTINUED.matcher(ended).find() ? "\n" : "";
+    return new PropertiesText(ended + gap + name + "=" + escaped(value) + "\n");
   }
 
   /// The text with another value for a setting, if it has that setting. An empty value removes it.

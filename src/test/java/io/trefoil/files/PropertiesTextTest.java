@@ -36,6 +36,14 @@ class PropertiesTextTest {
   }
 
   @Test
+  void aNewSettingDoesNotContinueTheLastOne() throws IOException {
+    for (String end : List.of("", "\n", "\r\n")) {
+      var text = new PropertiesText("a=1\\" + end);
+      assertEquals(Map.of("a", "1", "b", "2"), text.with("b", "2").values());
+    }
+  }
+
+  @Test
   void whatIsWrittenIsRead() throws IOException {
     var random = new SplittableRandom(3);
     List<String> parts = List.of("\\", "#", " ", ";", "//", "=", ":", "u", "é", "$1");

@@ -22,12 +22,13 @@ abstract sealed class Claim permits LockClaim, LeaseClaim {
   final Duration ttl;
 
   /**
-   * Null until a write may have been done. A process may be copied from a snapshot while it waits,
-   * and copies with one mark would all take the keys for their own.
+   * Null until a write may have been done. It is chosen that late because a waiting process may be
+   * cloned, as from the image of a virtual machine. Clones with one mark would all take the keys
+   * for their own.
    */
   private volatile @Nullable String mark;
 
-  /** The client's moves to another cluster before the keys were taken. */
+  /** How often the client had moved to a replacement cluster when the keys were taken. */
   private volatile int moves;
 
   /** Started just before the last successful write was sent; null until there is one. */

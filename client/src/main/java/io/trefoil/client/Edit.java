@@ -23,8 +23,11 @@ final class Edit<T> {
 
   /** The ways to merge, of which the first counts whose result reads back as the new object. */
   private enum Attempt {
+    /** Writes only the fields that have changed. */
     FEWEST_CHANGES,
+    /** Also writes the unchanged fields that the stored JSON lacks. */
     WITH_DEFAULTS,
+    /** Also matches the elements of lists by content, because the class may have sorted them. */
     SORTED_LISTS
   }
 
@@ -32,12 +35,16 @@ final class Edit<T> {
   private final String key;
   private final Value stored;
   private final Class<T> type;
+
+  /** Whether the type is stored without JSON: text, bytes or a {@link Value}. */
   private final boolean isPlain;
+
   final T object;
 
   /** The object's JSON before anyone could change it; null if it has none. */
   private final ValueCodec.@Nullable Traced view;
 
+  /** The last value that this edit has made; at first the stored one. */
   private Value lastWritten;
 
   Edit(ValueCodec codec, String key, Value stored, Class<T> type) {
@@ -146,15 +153,18 @@ final class Edit<T> {
     return read.hasTextOf(now) || agree(read, codec.viewOf(now.text(), type), now);
   }
 
-  /** A difference does not count in a field that a plain put would not bring back either. */
-  private static boolean agree(JsonPart read, JsonPart plain, JsonPart now) {
-    if (read.isObject() && plain.isObject()) {
-      return Stream.concat(read.parts.stream(), plain.parts.stream())
+  /**
+   * Whether the merged JSON reads back as the new object would after a put. A field that a put
+   * would not bring back either is ignored.
+   */
+  private static boolean agree(JsonPart read, JsonPart afterPut, JsonPart now) {
+    if (read.isObject() && afterPut.isObject()) {
+      return Stream.concat(read.parts.stream(), afterPut.parts.stream())
           .map(field -> field.name)
           .distinct()
-          .allMatch(name -> agree(read.field(name), plain.field(name), now.field(name)));
+          .allMatch(name -> agree(read.field(name), afterPut.field(name), now.field(name)));
     }
-    return read.digest() == plain.digest() || plain.digest() != now.digest();
+    return read.digest() == afterPut.digest() || afterPut.digest() != now.digest();
   }
 
   /** The Redis port could not read anything else ("Values" in docs/guides/redis.md). */

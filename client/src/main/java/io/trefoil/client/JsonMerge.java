@@ -24,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  * ({@code now}) with the view that the function got ({@code was}; see {@link StoredParts}).
  *
  * <p>A value that is equal in both keeps its stored text. That is always safe, because the class
- * reads the same from it. So does a value that leaves one place and appears at another. A field
- * that the class does not know stays only in an object that is certainly the stored one: the top
- * object, a Java object that the function has passed on, or the value of an unchanged field of
- * these. Any other object may be an edited copy or a replacement, and nothing tells which. So the
- * merge fails if the object that it displaces has an unknown field, or if it was added while such
- * an object was removed.
+ * reads the same from it. A number or text that the function has moved keeps its stored text too.
+ *
+ * <p>Stored content is <i>hidden</i> if the view lacks it, and an object is <i>passed on</i> if the
+ * result has the very Java object that the function got. A field that the class does not know stays
+ * only in an object that is certainly the stored one: the top object, a Java object that the
+ * function has passed on, or the value of an unchanged field of these. Any other object may be an
+ * edited copy or a replacement, and nothing tells which. So the merge fails if the object that it
+ * displaces has an unknown field, or if it was added while such an object was removed.
  */
 final class JsonMerge {
   private final StoredParts stored;
@@ -38,7 +40,9 @@ final class JsonMerge {
   /** The parts of the view whose Java objects are in the result. */
   private final Set<JsonPart> passedOn = new HashSet<>();
 
+  /** The parts of the view that were deleted, or replaced by null. */
   private final List<JsonPart> removed = new ArrayList<>();
+
   private boolean hasAddedObject;
   private final Deque<String> path = new ArrayDeque<>();
 
@@ -60,6 +64,8 @@ final class JsonMerge {
    */
   static String of(StoredParts stored, JsonPart was, JsonPart now, boolean addsDefaults)
       throws IOException {
+    // The first pass finds the values that have left their places. The second gives them their
+    // stored text at their new places.
     var first = new JsonMerge(stored, addsDefaults, Map.of());
     String json = first.merge(was, now);
     Map<String, Set<String>> moved = new HashMap<>();
@@ -77,6 +83,7 @@ final class JsonMerge {
     return json;
   }
 
+  /** Collects the stored texts of the single values that were not kept in place. */
   private void findLeft(JsonPart view, Map<String, Set<String>> found) {
     if (kept.contains(view) || stored.of(view) == MISSING) {
       return;
@@ -87,6 +94,7 @@ final class JsonMerge {
     }
   }
 
+  /** The text to write for a value: its stored one if it has moved here, else its own. */
   private String spelling(JsonPart value) throws IOException {
     Set<String> texts = moved.getOrDefault(value.text(), Set.of(value.text()));
     if (texts.size() > 1) {
@@ -163,6 +171,7 @@ final class JsonMerge {
       }
       // With an alias or a repeated name, only the last stored field is the linked one.
       boolean isLinked = old == MISSING || stored.of(old) == field;
+      // Empty text drops the field.
       String text =
           next != MISSING && isLinked
               ? part(name, old, next, isSame && isEqual(old, next))

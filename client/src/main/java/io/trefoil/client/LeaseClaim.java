@@ -36,8 +36,10 @@ final class LeaseClaim extends Claim {
   void take(Trefoil store) {
     enterCluster();
     WriteOptions expiring = WriteOptions.defaults().ttl(ttl);
-    writeAll(
-        store, key -> Operation.put(key, marked(requireNonNull(values.get(key)))).with(expiring));
+    if (!writeAll(
+        store, key -> Operation.put(key, marked(requireNonNull(values.get(key)))).with(expiring))) {
+      throw new IllegalStateException("a write without a condition was refused");
+    }
   }
 
   @Override
@@ -56,7 +58,10 @@ final class LeaseClaim extends Claim {
 
   @Override
   void release(Trefoil store) {
-    while (hasMark()) {
+    if (!hasMark()) {
+      return;
+    }
+    while (true) {
       List<Operation<Written>> deletes = new ArrayList<>();
       readVersions(store)
           .forEach((key, version) -> deletes.add(Operation.delete(key).with(ifVersion(version))));

@@ -33,7 +33,8 @@ final class Mappers {
   }
 
   /**
-   * A copy that loses no type name, offset, zone or fraction. {@code copy()} fails for subclasses.
+   * A copy that keeps type names, offsets and zones, and refuses to read 1.5 as an integer. It is
+   * made with the constructor, because {@code copy()} fails for a subclass of ObjectMapper.
    */
   static ObjectMapper adapted(ObjectMapper mapper) {
     @SuppressWarnings("serial")

@@ -17,7 +17,10 @@ final class Renewal {
   private final Claim claim;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final CompletableFuture<String> lost = new CompletableFuture<>();
+
+  /** Whether the time has run out once, or it was closed. A late renewal does not undo that. */
   private volatile boolean isOver;
+
   private volatile String lastFailure = "";
 
   private Renewal(Claim claim) {
@@ -70,6 +73,7 @@ final class Renewal {
         } else if (!isHeld()) {
           lose(lateness());
         } else if (claim.left().minusMillis(STEP_MILLIS).compareTo(claim.ttl.dividedBy(2)) < 0) {
+          // left() begins at three quarters of the time to live, so this is after one quarter.
           awaitRenewal();
         }
       }

@@ -122,8 +122,8 @@ class StartTest extends StandIns {
   }
 
   private static String mistakeIn(Map<String, String> variables) {
-    return assertThrows(
-            IllegalArgumentException.class, () -> Trefoil.builder().environment(variables))
-        .getMessage();
+    return String.valueOf(
+        assertThrows(IllegalArgumentException.class, () -> Trefoil.builder().environment(variables))
+            .getMessage());
   }
 }

@@ -27,11 +27,11 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /// A batch of independent operations that only share a request. Each is treated as if it had come
-/// alone: it has its own rights, rate, timeout and records. Its outcome is sent as soon as it is
-/// known, so a slow key holds up no other one. The outcomes of one iteration of the event loop
-/// leave in one write.
+/// alone: it has its own rights, rate limit, timeout, metrics and log entries. Its outcome is sent
+/// as soon as it is known, so a slow key holds up no other one. The outcomes of one iteration of
+/// the event loop leave in one write.
 ///
-/// The request and its answer are small, so it waits neither for a turn nor for memory.
+/// The request and its answer are small, so it waits neither in the `Intake` nor for memory.
 final class UnorderedBatch {
   static final int MAX_OPERATIONS = 100;
   static final int MAX_BYTES = 128 << 10;
@@ -119,7 +119,7 @@ final class UnorderedBatch {
     }
   }
 
-  /// Ends an operation for which the node has no outcome. It counts as traffic all the same.
+  /// Ends an operation that was refused or has thrown. It counts as a request that ends at once.
   private void failed(int index, String method, String key, Throwable failure) {
     service.traffic().begin(caller, () -> key.isEmpty() ? BatchRoute.UNORDERED_PATH : key).run();
     Problem problem =

@@ -52,6 +52,7 @@ final class NodeFiles {
     return texts.keySet().stream().map(node -> node.host().address()).distinct().count();
   }
 
+  /// The replication factor, as the first node's file has it.
   private static int replicas(Map<ClusterNode, PropertiesText> texts) {
     boolean hasFive =
         texts.values().stream().limit(1).anyMatch(any -> any.get(Replication.KEY).equals("5"));

@@ -12,7 +12,8 @@ import java.util.Optional;
 /// The nodes of a Helm release. Each is asked by itself, unlike with the Java client, which would
 /// hide one node's refusal behind another's answer.
 ///
-/// @param plan has their addresses in `pods`, and with TLS the file of their authority in `ca`
+/// @param plan the JSON that the Helm chart gives to [ChartSecretsCommand]. It has their addresses
+///   in `pods`, and with TLS the file of their authority in `ca`
 record ReleasePods(JsonNode plan) {
 
   private static final int TIMEOUT_MILLIS = 3_000;

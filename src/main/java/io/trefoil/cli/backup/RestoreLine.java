@@ -10,7 +10,7 @@ import picocli.CommandLine.ParseResult;
 /// options, because without them a pasted command would go to another cluster, or write other keys.
 record RestoreLine(ParseResult given) {
 
-  /// The backup's address replaces the id, and the user has not confirmed this backup yet.
+  /// The address of one backup makes `--cluster-id` needless, and `--yes` was not given for it.
   private static final List<String> LEFT_OUT = List.of("--cluster-id", "--yes");
 
   /// The line for a shell.

@@ -3,8 +3,8 @@ package io.trefoil.cli.console;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/// Decides what becomes of signs that a source is not what the user takes it for. A doubt never
-/// changes a record: it ends the load before the doubtful records are written, or it is accepted.
+/// Handles signs that a load would misread its source. Each ends the load before the affected
+/// records are written, or is only a warning with `--lossy`. No record is changed.
 ///
 /// @param warnings is told of the doubts that are accepted
 public record Doubts(boolean areAccepted, Consumer<String> warnings) {

@@ -30,6 +30,7 @@ record ExtraKeys(long count, List<String> examples) {
       for (Stream<ListedKey> listing : listings) {
         for (Iterator<ListedKey> keys = listing.iterator(); keys.hasNext(); ) {
           ListedKey key = keys.next();
+          // With the line 0, `add` only looks the key up.
           boolean isExtra = !key.isLock() && loaded.add(new Key(key.key()), 0).isEmpty();
           if (isExtra && count++ < LoadReport.EXAMPLES) {
             examples.add(key.key());

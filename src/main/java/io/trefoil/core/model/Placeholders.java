@@ -6,9 +6,9 @@ import java.util.function.IntFunction;
 /// Puts the versions that [staged locks][Stage] have reserved into what their transaction wrote
 /// before it had them.
 ///
-/// The transaction runs as if the lock of its n-th key had the version [#of] n, counting the
-/// primary key first. That has the highest epoch, which no partition reaches. So a write's
-/// placeholder tells its key, and how many steps after that key's lock it comes.
+/// A placeholder is a version with the highest epoch, which no partition reaches. Its timestamp is
+/// the index of a key, 0 for the primary key. Its step says how many steps after that key's lock
+/// the write comes.
 ///
 /// @param locks gives the real version of the n-th lock
 public record Placeholders(IntFunction<Version> locks) {

@@ -10,7 +10,9 @@ import java.util.Optional;
 /// their keys, and the versions of writes are [Placeholders].
 ///
 /// @param primary the key of the primary lock
-/// @param untilMillis how long a bar against these locks is kept, in milliseconds since 1970
+/// @param untilMillis the transaction's deadline, in milliseconds since 1970. A key that was found
+///   without its lock refuses that lock for ever: by a [bar][Lane#BAR] until then, and afterwards
+///   by its horizon
 /// @param others the further keys. Empty except in the primary lock, and so are the `outcomes`
 /// @param write empty if the key stays as it is
 /// @param outcomes the idempotency records that the primary key must keep
@@ -35,12 +37,12 @@ public record Stage(
     return new Stage(primary, untilMillis, others, write, outcomes, true);
   }
 
-  /// The same in a lock with a decision, which has the outcomes.
+  /// The same without the outcomes, which move into the lock's decision.
   Stage withoutOutcomes() {
     return new Stage(primary, untilMillis, others, write, List.of(), isPinned);
   }
 
-  /// Only what leads to the primary lock.
+  /// The same without write, outcomes and other keys. That is enough to find the primary lock.
   public Stage withoutContent() {
     return new Stage(primary, untilMillis, List.of(), Optional.empty(), List.of(), isPinned);
   }

@@ -157,7 +157,7 @@ final class CommandPipeline {
         work -> {
           entry.state = State.WAITING;
           entry.work = work;
-          entry.isShared =
+          entry.mayShare =
               work instanceof CommandWork.OnKey(var command)
                   && !command.isScript()
                   && received.bytes() < WINDOW_BYTES;
@@ -276,7 +276,7 @@ final class CommandPipeline {
     List<PendingCommand> waiting =
         open.stream()
             .filter(entry -> !entry.hasEnded())
-            .takeWhile(entry -> entry.isShared)
+            .takeWhile(entry -> entry.mayShare)
             .limit(mostCommands())
             .toList();
     int size = Grouping.sizeOf(waiting.stream().map(PendingCommand::command).toList());
@@ -294,11 +294,11 @@ final class CommandPipeline {
       }
       if (entry.work instanceof CommandWork.OnKey(var command) && command.key().equals(key)) {
         boolean fits =
-            group.isEmpty() || entry.isShared && entry.writes() == group.getFirst().writes();
+            group.isEmpty() || entry.mayShare && entry.writes() == group.getFirst().writes();
         if (fits) {
           group.add(entry);
         }
-        if (!fits || !entry.isShared || group.size() >= mostCommands()) {
+        if (!fits || !entry.mayShare || group.size() >= mostCommands()) {
           break;
         }
       } else if (!isPerKey || entry.work instanceof CommandWork.Publish) {
@@ -350,7 +350,7 @@ final class CommandPipeline {
   /// If nothing was done, and one command or their number may be the cause, each runs by itself.
   private void failed(List<PendingCommand> group, Throwable failure) {
     if (group.size() > 1 && !isPassing(failure)) {
-      group.forEach(entry -> entry.isShared = false);
+      group.forEach(entry -> entry.mayShare = false);
     } else {
       SizeReports.failed(session, group.getFirst().received.words(), failure);
       fail(group, failure);
@@ -362,7 +362,7 @@ final class CommandPipeline {
   private void groupFailed(List<PendingCommand> group, Throwable failure) {
     groupsFromNanos = System.nanoTime() + GROUP_PAUSE_NANOS;
     if (ErrorReplies.didNothing(failure)) {
-      group.forEach(entry -> entry.isShared = false);
+      group.forEach(entry -> entry.mayShare = false);
       timed = null; // The client has asked for no group, so its command gets a new turn.
     } else {
       fail(group.reversed().stream().dropWhile(entry -> !entry.writes()).toList(), failure);

@@ -7,14 +7,15 @@ import io.trefoil.resp.codec.ReceivedCommand;
 final class PendingCommand {
 
   enum State {
-    /// Its rights are checked, and its script is fetched. It has had no effect.
+    /// Its rights are being checked, or its script is being fetched. It has had no effect.
     PREPARING,
     /// Its [PendingCommand#work] is known, and waits for its turn.
     WAITING,
     RUNNING,
     /// It has its reply.
     ANSWERED,
-    /// Its reply is `NOTDONE` or `UNKNOWN`, so later commands must not overtake it.
+    /// Its reply is `NOTDONE` or `UNKNOWN`. The commands behind it are refused, so that none
+    /// overtakes it.
     FAILED
   }
 
@@ -29,7 +30,7 @@ final class PendingCommand {
   CommandWork work;
 
   /// Whether it may share an operation with its neighbours.
-  boolean isShared;
+  boolean mayShare;
 
   /// Ends the work that is under way for it with a timeout; null if there is none.
   Runnable giveUp;

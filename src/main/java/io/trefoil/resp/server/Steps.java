@@ -5,8 +5,9 @@ import io.vertx.core.impl.ContextInternal;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Makes the changes of one connection on its thread, and lets it do all that follows from them, in
-/// rounds. A change that a round causes asks for one more round, so rounds never nest.
+/// Runs all that changes one connection's state on its event loop. After each change it calls
+/// [Machine#round] until a round causes no further change. A change during a round is made at once,
+/// but its round comes afterwards, so rounds never nest.
 final class Steps {
 
   /// What the changes are made to.
@@ -32,8 +33,13 @@ final class Steps {
   private final ContextInternal context;
   private final Machine machine;
 
+  /// Whether a change or a round is running.
   private boolean isMoving;
+
+  /// Whether a change has had no round yet.
   private boolean hasWork;
+
+  /// Whether the rounds pause, so that other connections can run.
   private boolean isYielding;
 
   Steps(EventLoop loop, ContextInternal context, Machine machine) {

@@ -21,7 +21,7 @@ import org.rocksdb.WriteBatch;
 /// and no commit comes between that check and the write.
 final class IndexUpgrade {
 
-  /// The pause between two runs. A run takes about as long, so half of the time is left.
+  /// The pause between two runs. A run begins no further partition after this time.
   static final Duration PERIOD = Duration.ofMillis(100);
 
   private static final int PAGE_BYTES = 64 << 10;
@@ -42,7 +42,7 @@ final class IndexUpgrade {
     this.next = NodeStateTable.number(database, NodeStateTable.SIZED);
   }
 
-  /// Upgrades some partitions, if any are left and the directory allows it.
+  /// Upgrades some partitions, if any are left and the data directory's version has sizes.
   void run() throws RocksDBException, IOException {
     if (next == DONE || !index.hasSizes()) {
       return;

@@ -26,6 +26,7 @@ public final class SetAsideStore {
   /// The writes of committed transactions, which their keys may not have got yet.
   private final Map<LockId, Record> decided = new HashMap<>();
 
+  /// The staged locks in this store, by key.
   private final Map<Key, KeyLock> staged = new HashMap<>();
 
   private SetAsideStore(RocksDatabase database, StoreCodecs codecs) {
@@ -60,6 +61,8 @@ public final class SetAsideStore {
         .forEach(write -> write.record().ifPresent(next -> decided.put(write.lock(), next)));
   }
 
+  /// The record, or its transaction's write if this store alone shows the commit. It cannot if a
+  /// lock that decides is in a partition of other nodes.
   private Record committed(Key key, Record record) {
     KeyLock own = staged.get(key);
     if (own != null && own.isCommitted(each -> Optional.ofNullable(staged.get(each)))) {

@@ -25,11 +25,12 @@ final class Failures {
     return doubt;
   }
 
-  /** Begins the next request of a batch. */
+  /** Begins a request. In a batch, the doubt of the earlier requests stays. */
   void carryOver() {
     doubt = doubt.carriedOver();
   }
 
+  /** No remaining operation of the batch may have been executed. */
   void endDoubt() {
     doubt = WriteDoubt.None.INSTANCE;
   }
@@ -83,7 +84,8 @@ final class Failures {
   }
 
   /**
-   * The problem of a request that no answer has settled.
+   * The problem of a request that no answer has settled. The caller turns it into "unknown" if
+   * there is a {@link #doubt}.
    *
    * @param cluster the one that its last attempt has named
    */

@@ -19,14 +19,18 @@ final class Latencies {
    */
   private static final long DOUBLING = Duration.ofSeconds(1).toNanos();
 
+  /** A kind of call counts as ended if only others were made for this time. */
+  private static final long IDLE = Duration.ofSeconds(1).toNanos();
+
   /** Each sample moves the median by this part of it. */
   private static final int STEPS = 32;
 
   private record Sample(long nanos, long at) {}
 
-  /** Stands for a call that has waited for no other one. */
+  /** The shortest recent latency. It is taken as that of a call that has not waited. */
   private volatile Sample shortest = new Sample(0, 0);
 
+  // The median from sending to the answer, and the same with the time in the client's queue.
   // Unlike means, medians are not moved by a few slow keys.
   private volatile long medianUnderWay;
   private volatile long medianWithQueue;
@@ -66,7 +70,7 @@ final class Latencies {
 
   /** Whether other calls have gone on for a while after the last of these. */
   boolean haveEndedBefore(Latencies others) {
-    return others.lastAt - lastAt > DOUBLING;
+    return others.lastAt - lastAt > IDLE;
   }
 
   private boolean isKnown(long now) {

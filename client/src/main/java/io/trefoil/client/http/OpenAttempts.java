@@ -52,7 +52,11 @@ final class OpenAttempts {
     return started;
   }
 
-  /** Starts an attempt. Only the first one of a request may share an HTTP request with others. */
+  /**
+   * Starts an attempt. Only the first one of a request may share an HTTP request with others.
+   *
+   * @param hasToken whether it has taken a token of the {@link RetryBudget}
+   */
   void start(
       Node node, HttpCall call, ClusterBinding.Cluster cluster, boolean hasToken, long deadline) {
     Attempt attempt =
@@ -82,7 +86,10 @@ final class OpenAttempts {
     return !answered.isEmpty();
   }
 
-  /** Waits for the answer to an attempt, which is then no longer open. */
+  /**
+   * Waits for the answer to an attempt, which is then no longer open. Empty if the time is over, or
+   * the answer is to an attempt that was given up.
+   */
   Optional<Answered> awaitAnswer(long nanos) throws InterruptedException {
     Answered next = answered.poll(nanos, TimeUnit.NANOSECONDS);
     return next != null && open.remove(next.attempt) ? Optional.of(next) : Optional.empty();

@@ -65,7 +65,10 @@ final class SharedRequest {
     this.queued = queued;
   }
 
-  /** The most bytes that a call takes in the request. JSON may escape each character. */
+  /**
+   * The most bytes that a call takes in the request. In JSON, a byte of the value takes up to 3, a
+   * character of the key up to 6, and the other fields fewer than 500.
+   */
   static int mostBytes(HttpCall call) {
     return 3 * call.body().length + 6 * call.keys().get(0).length() + 500;
   }
@@ -132,7 +135,7 @@ final class SharedRequest {
               ProblemReader.ofPart(attempt.node.endpoint, attempt.call.isRead(), outcome)));
     }
     answered.set(index);
-    // After the last outcome, the connection can be used again.
+    // The last attempt is not released: that would close a connection that can be used again.
     if (answered.cardinality() < sent.size()) {
       release(attempt);
     }
@@ -144,7 +147,10 @@ final class SharedRequest {
     }
   }
 
-  /** A value that is read twice costs about as much as four shared calls have saved. */
+  /**
+   * Stops sharing reads if more than a quarter of them must be repeated alone, which costs more
+   * than sharing saves.
+   */
   private void noteIfTooLarge(Attempt attempt, int status) {
     if (status == TOO_LARGE && attempt.call.isRead() && 4 * ++tooLarge > sent.size()) {
       sharing.pauseReads();

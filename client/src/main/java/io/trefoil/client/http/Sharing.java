@@ -28,11 +28,11 @@ final class Sharing {
   /**
    * When calls share a request. Times are nanoseconds.
    *
-   * @param fewCalls with no more open calls than this for each node, all go alone. Too few would
-   *     queue to pay for the second thread that a shared request needs
+   * @param fewCalls up to this many open calls for each node, all go alone. A shared request needs
+   *     a second thread, which so few calls do not pay for
    * @param maxRequests how many requests may be under way at a node where calls do not wait at all
-   * @param minPatience a call queues for twice the usual latency at most, but may do so for this
-   *     long
+   * @param minPatience a call may queue for twice the usual latency, or for this long if that is
+   *     more
    * @param maxPatience no call queues for longer
    * @param maxCalls how many calls fit into a request
    */
@@ -169,7 +169,10 @@ final class Sharing {
     return underWay.size() < most && underWay.size() * Math.pow(2 * waiting, 5) < 1;
   }
 
-  /** A kind of call that the application has stopped making has no say. */
+  /**
+   * The waiting share of one kind of call; 1, which is ignored, if only the other kind is still
+   * made.
+   */
   private static double waitingShare(Latencies kind, Latencies other, long now) {
     return kind.haveEndedBefore(other) ? 1 : kind.waitingShare(now);
   }

@@ -1,5 +1,6 @@
 package io.trefoil.core.model.table;
 
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.Key;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,7 +16,10 @@ public final class IndexSums {
 
   private final long[] keys;
   private final long[] bytes;
+
+  /// The partitions with a row that has no size, or with expired keys whose names did not fit.
   private final BitSet unknown = new BitSet();
+
   private final List<Key> expired = new ArrayList<>();
   private int expiredBytes;
   private Optional<Key> end = Optional.empty();
@@ -42,7 +46,7 @@ public final class IndexSums {
   }
 
   /// Subtracts a key whose value has expired, and notes its name. Only a read can tell whether it
-  /// has a value, because an update that found it in time may still renew it.
+  /// has a value, because an update that began before the expiry may still renew it.
   public void addExpired(int partition, Key key, int size) {
     expiredBytes = Math.min(expiredBytes + key.bytes(), MAX_EXPIRED_BYTES);
     if (expiredBytes < MAX_EXPIRED_BYTES) {
@@ -60,6 +64,7 @@ public final class IndexSums {
 
   /// Adds the page that follows.
   public void append(IndexSums next) {
+    Check.that(expired.isEmpty(), "only the last page has expired keys");
     for (int partition = 0; partition < keys.length; partition++) {
       keys[partition] += next.keys[partition];
       bytes[partition] += next.bytes[partition];
@@ -74,8 +79,9 @@ public final class IndexSums {
     return !unknown.get(partition);
   }
 
-  /// The keys that were added, less the expired ones. Plain keys are only subtracted, so this can
-  /// be negative.
+  /// The keys that were added, less the expired ones. This can be negative: a count of all keys
+  /// takes the [plain][CountedKeys#isPlain] ones from the replica's totals, and only their expiries
+  /// from here.
   public long keys(int partition) {
     return keys[partition];
   }

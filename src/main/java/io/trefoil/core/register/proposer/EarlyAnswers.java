@@ -12,11 +12,14 @@ import java.util.Optional;
 /// The answers of a round that leave before it is chosen, as [Vote]s. They go to the coordinators
 /// that are voters themselves, and so can complete the quorum without asking the proposer.
 ///
-/// An early answer costs a message, and saves a round trip. So it is sent only if that takes a
-/// millisecond or more.
+/// An early answer costs a message, and saves a round trip. So it is sent only if a round trip
+/// takes a millisecond or more.
 final class EarlyAnswers {
   /// The answers of a larger proposal are not worth sending twice.
   private static final int MAX_BYTES = 16 << 10;
+
+  /// Those of the proposer and of the coordinator.
+  private static final int VOTES = 2;
 
   private final Evaluation evaluation;
   private final List<Submission> batches;
@@ -48,7 +51,7 @@ final class EarlyAnswers {
   /// Call this once the proposer's own replica has voted for the proposal.
   void send(RegisterTurn turn) {
     for (Submission each : batches) {
-      if (evaluation.answer(each, 2).orElse(null) instanceof Applied answer) {
+      if (evaluation.answer(each, VOTES).orElse(null) instanceof Applied answer) {
         turn.send(each.coordinator(), new Vote(answer));
       }
     }

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 /// Source: Aguilera et al., Sinfonia, 2007; Taft et al., CockroachDB (parallel commits), 2020.
 final class StagedAttempt implements RunningAttempt {
 
-  /// The offers end so much before the client's deadline, so that their reasons reach the client.
+  /// The offers end this long before the client's deadline, so that their reasons reach the client.
   private static final long MARGIN_NANOS = 1_000_000;
 
   private enum Fate {
@@ -56,8 +56,9 @@ final class StagedAttempt implements RunningAttempt {
     STAGED,
     /// An abort has been sent, and may have removed it.
     DOUBTFUL,
-    /// The abort has had no effect: the lock is pinned, decided or gone. A resolver aborts only if
-    /// some lock was never staged, or this attempt has removed one. So it still counts as staged.
+    /// The abort has had no effect: it was not done, or the lock is pinned, decided or gone. A
+    /// resolver aborts only if some lock was never staged, or this attempt has removed one. So it
+    /// still counts as staged.
     KEPT,
     FREED
   }
@@ -94,13 +95,23 @@ final class StagedAttempt implements RunningAttempt {
   private StagedRun run;
 
   private Fate fate = Fate.OPEN;
+
+  /// Whether it aborts its staged locks, because an offer has no answer or waiting is useless.
   private boolean isGivingUp;
+
+  /// The reason that the client gets if the fate stays open, or an optional transaction gives up.
   private Outcome.Reason doubt = new Outcome.Reason.TimedOut();
+
+  /// The fewest voters that have accepted any of the locks.
   private int acknowledgements = Integer.MAX_VALUE;
+
+  /// The offers, aborts and releases under way; the commit counts as one. The attempt ends at 0.
   private int openTasks;
 
   // On the monotonic clock.
   private long advancedNanos;
+
+  /// From then on, an inquiry makes it give up, and optional offers are withdrawn.
   private long patienceEndNanos = Long.MAX_VALUE;
 
   /// @param ended runs when no step is under way any more
@@ -263,8 +274,8 @@ final class StagedAttempt implements RunningAttempt {
         turn);
   }
 
-  /// An optional transaction that has used up its patience does not try again, because its commit
-  /// would probably fail too.
+  /// An optional transaction (`Operation.isOptional`) that has used up its patience does not try
+  /// again, because its commit would probably fail too.
   private void end(RegisterTurn turn) {
     if (fate == Fate.OPEN || group.isOptional() && turn.nanos() >= patienceEndNanos) {
       transaction.fail(steps.missingQuorum(group.keys).orElse(doubt), turn);

@@ -31,11 +31,17 @@ import java.util.function.Consumer;
 final class StagedInquiry {
   private final TransactionSteps steps;
   private final TransactionId owner;
+
+  /// Gives only the primary key and the deadline. Its other content may be left out.
   private final Stage known;
+
   private final List<LockId> abandoned;
   private final Consumer<RegisterTurn> ended;
+
+  /// The locks of the other keys that have been asked so far.
   private final Map<Key, KeyLock> found = new LinkedHashMap<>();
 
+  /// Whether the primary lock's abort was sent. Its answer then ends the inquiry.
   private boolean isAborting;
 
   /// Whether a step has had no answer. Its key may still have a lock.

@@ -39,8 +39,11 @@ final class StagedLocks {
   Placeholders placeholders() {
     List<KeyLock> all = List.copyOf(locks.values());
     Check.that(
-        all.size() == 1 + all.getFirst().stage().orElseThrow().others().size(),
-        "a staged transaction commits with all its locks");
+        locks.keySet().stream()
+            .skip(1)
+            .toList()
+            .equals(all.getFirst().stage().orElseThrow().others()),
+        "a staged transaction commits with all its locks, in the primary lock's order");
     return new Placeholders(index -> all.get(index).version());
   }
 

@@ -36,10 +36,10 @@ record StagedRun(ChangeResult result, List<Offer> offers) {
   static final int MAX_BYTES = 64 << 10;
 
   /// Runs a transaction. The result is empty if it must take its locks first:
-  /// - It has failed, or writes nothing. Only staged writes prove a guess right, so this answer
-  ///   could be wrong ([Rule#ANSWER_NO_GUESS]).
-  /// - The time is unknown, or a key's quorum needs a full disk. That may store no lock, which
-  ///   would leave the outcome unknown.
+  /// - It has failed, or writes nothing. The guess may be stale, and only the offers of writes
+  ///   check it ([Rule#ANSWER_NO_GUESS]).
+  /// - This node does not know the time, or a key has no quorum without a full disk. That disk may
+  ///   not store the lock, which would leave the outcome unknown.
   /// - One of its values may expire before the last lock is staged. The keys would then be judged
   ///   at different instants ([Rule#STAGE_NO_EXPIRING_VALUE]).
   /// - It needs further keys, much work or much memory.

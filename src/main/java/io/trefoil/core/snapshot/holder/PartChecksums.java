@@ -13,12 +13,13 @@ import java.util.Optional;
 ///
 /// They describe what the node has written, not what its disk holds. If they equal those of the
 /// other holders, this node may be the only one that is read. So it hashes the registers of each
-/// partition as it reads them, and the last page is sent only if the sum is the checksum.
+/// partition as it reads them, and the last page is sent only if the sum is the checksum. A read
+/// with a prefix or a gap is not verified here.
 final class PartChecksums {
 
-  private final Map<Integer, Replica> replicas = new LinkedHashMap<>();
+  private final Map<Integer, Progress> replicas = new LinkedHashMap<>();
 
-  private static final class Replica {
+  private static final class Progress {
     final long hash;
     final long epoch;
 
@@ -27,7 +28,7 @@ final class PartChecksums {
 
     Optional<Key> last = Optional.empty();
 
-    Replica(ReplicaChecksums.Checksum noted) {
+    Progress(ReplicaChecksums.Checksum noted) {
       this.hash = noted.hash();
       this.epoch = noted.epoch();
     }
@@ -37,11 +38,14 @@ final class PartChecksums {
     }
   }
 
-  /// Notes the checksums of the first partitions. Call this in the turn that freezes the part.
+  /// Notes the checksums of this node's replicas, as many as fit into a message. Call this in the
+  /// turn that freezes the part.
   PartChecksums(ReplicaChecksums checksums, int partitions) {
     for (int i = 0; i < partitions && replicas.size() < ReplicaChecksums.MAX_IN_MESSAGE; i++) {
       int partition = i;
-      checksums.checksum(partition).ifPresent(noted -> replicas.put(partition, new Replica(noted)));
+      checksums
+          .checksum(partition)
+          .ifPresent(noted -> replicas.put(partition, new Progress(noted)));
     }
   }
 
@@ -57,7 +61,7 @@ final class PartChecksums {
   /// @param isLast whether the selection ends with it
   /// @return false if the partition has now been read without a gap, and differs from its checksum
   boolean verify(Selection.InSnapshot selection, List<StoredRegister> page, boolean isLast) {
-    Replica replica = replicas.get(selection.partition());
+    Progress replica = replicas.get(selection.partition());
     if (replica == null
         || !selection.prefix().isEmpty()
         || !selection.after().map(replica::hasRead).orElse(true)) {

@@ -1,6 +1,7 @@
 package io.trefoil.core.snapshot.reader;
 
 import io.trefoil.core.machine.Rule;
+import io.trefoil.core.model.Check;
 import io.trefoil.core.model.DecidedWrite;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.KeyLock;
@@ -23,7 +24,7 @@ import java.util.Set;
 final class LockedKey {
   private static final int LOOKUPS_AT_ONCE = 8;
 
-  /// Whether the latest staged transactions that were looked up are committed. Without this, each
+  /// For recent staged transactions, whether each is committed in its snapshot. Without this, each
   /// key of a transaction would look up all the others again.
   static final class Verdicts {
     private static final int MAX_SIZE = 4_096;
@@ -87,6 +88,7 @@ final class LockedKey {
   }
 
   Record result() {
+    Check.that(needed().isEmpty(), "all keys that decide have been looked up");
     return (lock.stage().isPresent() ? stagedWrite() : decidedWrite()).orElse(record);
   }
 
