@@ -313,6 +313,11 @@ public final class KeyCursor implements AutoCloseable {
     return level.isFolder(key) && !key.equals(level.endOf(key));
   }
 
+  /// One page of all partitions, without folders and values.
+  Uni<KeysView> listInOrder(Optional<Key> behind, int most) {
+    return list(new KeyScope.WithPrefix(level, false, false), behind, most);
+  }
+
   /// Asks the node for one page, and records the partitions that the page leaves out.
   Uni<KeysView> list(KeyScope scope, Optional<Key> behind, int most) {
     if (isClosed) {

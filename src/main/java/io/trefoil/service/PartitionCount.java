@@ -5,9 +5,8 @@ import io.smallrye.mutiny.Uni;
 import io.trefoil.core.model.Key;
 import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.core.model.table.KeyScope;
-import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.operation.Outcome;
-import java.util.List;
+import io.trefoil.runtime.view.KeysView;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -41,7 +40,18 @@ final class PartitionCount {
     return cursor.summarize(keys).flatMap(this::complete);
   }
 
+  /// If many partitions are left and the keys may be few, one page in order is tried first.
   private Uni<KeyCount> complete(Outcome.Counted counted) {
+    if (counted.uncounted().size() <= REQUESTS_AT_ONCE || counted.keys() >= MAX_PAGE) {
+      return addUncounted(counted);
+    }
+    return cursor
+        .listInOrder(start, MAX_PAGE)
+        .flatMap(
+            page -> goesOn(page) ? addUncounted(counted) : Uni.createFrom().item(countOf(page)));
+  }
+
+  private Uni<KeyCount> addUncounted(Outcome.Counted counted) {
     Uni<KeyCount> listed =
         sum(
             Multi.createFrom().iterable(counted.uncounted()),
@@ -69,13 +79,20 @@ final class PartitionCount {
         .list(new KeyScope.OfPartition(partition), after, pageSize)
         .flatMap(
             view -> {
-              List<ListedKey> found =
-                  view.keys().stream().filter(each -> keys.contains(each.key())).toList();
-              KeyCount count = before.plus(KeyCount.of(found, _ -> false));
-              boolean goesOn = view.next().filter(keys::goesOnAfter).isPresent();
+              KeyCount count = before.plus(countOf(view));
+              boolean goesOn = goesOn(view);
               long wanted = goesOn ? 4L * pageSize : count.keys() * 5 / 4 + MIN_PAGE;
               pageSize = (int) Math.min(MAX_PAGE, wanted);
               return goesOn ? list(partition, view.next(), count) : Uni.createFrom().item(count);
             });
+  }
+
+  private KeyCount countOf(KeysView page) {
+    return KeyCount.of(
+        page.keys().stream().filter(each -> keys.contains(each.key())).toList(), _ -> false);
+  }
+
+  private boolean goesOn(KeysView page) {
+    return page.next().filter(keys::goesOnAfter).isPresent();
   }
 }

@@ -5,6 +5,7 @@ import io.trefoil.core.model.Key;
 import io.trefoil.core.model.RestoreState;
 import io.trefoil.core.model.table.KeyScope;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.operation.CountRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.core.operation.Request;
 import io.trefoil.core.operation.SnapshotRequest;
@@ -71,14 +72,22 @@ public final class ScriptedFacades {
     };
   }
 
-  /// A facade that leaves listings and each operation to scripts.
+  /// A facade that leaves listings, counts and each operation to scripts.
   public static NodeFacade listing(
-      Vertx vertx, Function<Selection.ByKey, KeysView> pages, Function<Request, Outcome> script) {
+      Vertx vertx,
+      Function<Selection.ByKey, KeysView> pages,
+      Function<CountRequest, Outcome> counts,
+      Function<Request, Outcome> script) {
     return new NodeFacade(vertx, open()) {
       @Override
       public Uni<KeysView> keys(
           KeyScope scope, Optional<Key> after, int most, long timeoutMillis, boolean isPartial) {
         return Uni.createFrom().item(pages.apply(new Selection.ByKey(scope, after, most)));
+      }
+
+      @Override
+      public Uni<Outcome> count(CountRequest request) {
+        return Uni.createFrom().item(counts.apply(request));
       }
 
       @Override

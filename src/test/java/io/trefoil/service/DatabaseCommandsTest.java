@@ -20,6 +20,7 @@ import io.trefoil.core.model.table.KeyRange;
 import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Selection;
+import io.trefoil.core.operation.CountRequest;
 import io.trefoil.core.operation.Outcome;
 import io.trefoil.redis.Bytes;
 import io.trefoil.redis.Reply;
@@ -69,7 +70,8 @@ class DatabaseCommandsTest {
   void connect() {
     TrefoilSettings settings = TestServices.settings(Map.of());
     var node =
-        ScriptedFacades.listing(vertx, this::page, each -> write.apply(each.operation().key()));
+        ScriptedFacades.listing(
+            vertx, this::page, this::count, each -> write.apply(each.operation().key()));
     var log = new AccessLog();
     var service = new KeyService(node, vertx, memory, settings);
     var tokens =
@@ -191,6 +193,14 @@ class DatabaseCommandsTest {
   private Outcome delete(Key key) {
     keys.remove(key);
     return new Outcome.Done(RECORD.version(), 2);
+  }
+
+  private Outcome count(CountRequest asked) {
+    if (pagesLeft.decrementAndGet() < 0) {
+      return new Outcome.NotDone(NO_QUORUM);
+    }
+    long found = keys.stream().filter(asked.keys()::contains).count();
+    return new Outcome.Counted(found, 0, List.of(), List.of());
   }
 
   private KeysView page(Selection.ByKey asked) {

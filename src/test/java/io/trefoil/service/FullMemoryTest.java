@@ -62,7 +62,7 @@ class FullMemoryTest {
   private final ClientMemory memory = ClientMemory.of(MemoryPool.within(256 << 20));
   private final KeyService service =
       new KeyService(
-          ScriptedFacades.listing(vertx, this::page, this::read),
+          ScriptedFacades.listing(vertx, this::page, _ -> null, this::read),
           vertx,
           memory,
           TestServices.settings(Map.of()));

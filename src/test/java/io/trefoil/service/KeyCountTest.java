@@ -17,6 +17,7 @@ import io.trefoil.core.model.table.Level;
 import io.trefoil.core.model.table.ListedKey;
 import io.trefoil.core.model.table.Selection;
 import io.trefoil.core.model.table.ValueSummary;
+import io.trefoil.core.operation.Outcome;
 import io.trefoil.runtime.ScriptedFacades;
 import io.trefoil.runtime.access.ClientRights;
 import io.trefoil.runtime.view.KeysView;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Counts in a store with the keys `k00000` to `k29999`. Each page takes longer than the timeout of
-/// the whole request.
+/// Counts in a store with the keys `k00000` to `k29999`, whose replicas count nothing. Each page
+/// takes longer than the timeout of the whole request.
 class KeyCountTest {
 
   private static final int PARTITIONS = 32;
@@ -55,7 +56,7 @@ class KeyCountTest {
   @CsvSource({"'', , , 30000", "k1, , , 10000", "k, k00100, k25000, 24900", "k1, , k17777, 7777"})
   void mostOfALargeRangeIsCountedByPartition(String prefix, String start, String end, int keys) {
     assertEquals(new KeyCount(keys, 7L * keys), count(prefix, start, end));
-    assertEquals(2_000, readInOrder);
+    assertEquals(250 + 2_000, readInOrder);
     assertTrue(readByPartition < 3 * keys / 2, readByPartition + " keys were read");
   }
 
@@ -79,7 +80,9 @@ class KeyCountTest {
             new Level(prefix, "", range), Optional.empty(), Integer.MAX_VALUE, false, 0, false);
     var caller =
         new Caller(Caller.Realm.ANONYMOUS, ClientRights.ALL, TestServices.ORIGIN, () -> true, null);
-    var node = ScriptedFacades.listing(vertx, this::page, _ -> null);
+    var nothing =
+        new Outcome.Counted(0, 0, IntStream.range(0, PARTITIONS).boxed().toList(), List.of());
+    var node = ScriptedFacades.listing(vertx, this::page, _ -> nothing, _ -> null);
     var service =
         new KeyService(
             node,

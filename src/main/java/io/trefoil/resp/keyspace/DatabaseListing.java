@@ -142,7 +142,9 @@ final class DatabaseListing {
         new DatabaseWalk(session, session.database(), Bytes.EMPTY, DatabaseWalk.Position.ESCAPED);
     Uni<Long> plain =
         session.database() == 0
-            ? countPlain(session).map(count -> total.addAndGet(count.keys()))
+            ? Uni.createFrom()
+                .deferred(() -> countPlain(session))
+                .map(count -> total.addAndGet(count.keys()))
             : Uni.createFrom().item(0L);
     return session
         .inParts(plain)
