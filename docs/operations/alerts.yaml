@@ -166,7 +166,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: "One operation in a hundred takes more than {{ $value }} s."
+      summary: "One operation in a hundred takes more than {{ $value | humanizeDuration }}."
       runbook_url: "docs/guides/runbooks/TrefoilSlowOperations.md"
   - alert: TrefoilSlowDisk
     expr: >-

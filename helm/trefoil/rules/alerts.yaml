@@ -163,7 +163,7 @@
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: "One operation in a hundred takes more than {{ $value }} s."
+    summary: "One operation in a hundred takes more than {{ $value | humanizeDuration }}."
     runbook_url: "@RUNBOOKS@/TrefoilSlowOperations.md"
 - alert: TrefoilSlowDisk
   expr: >-

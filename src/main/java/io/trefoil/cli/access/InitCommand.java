@@ -241,8 +241,10 @@ public final class InitCommand extends ResultCommand {
     Path file = ClientProfile.location(environment);
     List<ClusterNode> nodes = cluster.layout().nodes();
     String folder = directory.toAbsolutePath().normalize().toString();
+    // The first line feed may only end the last line, and the second a backslash at its end.
     String lines =
         """
+
 
         %1$s.endpoint = %2$s
         %1$s.ca = %3$s/%4$s

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trefoil.cli.CommandRunner;
 import io.trefoil.cli.TestConsole;
+import io.trefoil.files.PropertiesText;
 import io.trefoil.runtime.access.NodeCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,6 +143,14 @@ class InitCommandTest {
     Files.writeString(home.resolve("trefoil/config"), context);
     assertEquals(0, init("--add=d=10.0.0.4"), captured.err());
     assertEquals(context, text("../trefoil/config"));
+  }
+
+  @Test
+  void aNewContextDoesNotContinueTheLastLine() throws IOException {
+    Files.createDirectories(home.resolve("trefoil"));
+    Files.writeString(home.resolve("trefoil/config"), "old.ca = a\\");
+    init(HOSTS);
+    assertEquals("a", new PropertiesText(text("../trefoil/config")).get("old.ca"));
   }
 
   @Test
