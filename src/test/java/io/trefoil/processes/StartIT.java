@@ -13,10 +13,13 @@ import io.trefoil.processes.cluster.SingleNode;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +119,37 @@ class StartIT {
         idle.getInputStream().readAllBytes();
       }
       assertEquals(404, RestAssured.get(key).statusCode());
+    }
+  }
+
+  /// Quarkus by itself would serve 40. So this fails if Netty no longer loads `ConnectionGuard`.
+  @Test
+  void oneAddressGetsOnlyHalfOfTheConnections() throws IOException {
+    Files.delete(format);
+    List<Socket> open = new ArrayList<>();
+    try (SingleNode node = new SingleNode(folder, "-Dquarkus.http.limits.max-connections=40")) {
+      node.awaitReady();
+      URI address = URI.create("http://" + node.endpoint());
+      int served = 0;
+      while (open.size() < 30) {
+        open.add(new Socket(address.getHost(), address.getPort()));
+        served += isServed(open.getLast()) ? 1 : 0;
+      }
+      assertTrue(served > 0 && served <= 20, served + " connections were served");
+    } finally {
+      for (Socket each : open) {
+        each.close();
+      }
+    }
+  }
+
+  private static boolean isServed(Socket socket) throws IOException {
+    try {
+      String request = "GET /v1/kv/k HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      return socket.getInputStream().read() == 'H';
+    } catch (SocketException _) {
+      return false;
     }
   }
 

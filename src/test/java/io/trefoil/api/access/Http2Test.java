@@ -1,7 +1,6 @@
 package io.trefoil.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quarkus.test.junit.QuarkusTest;
@@ -21,7 +20,6 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import jakarta.inject.Inject;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,17 +101,6 @@ class Http2Test extends ApiTest {
       assertEquals(429, exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer()).statusCode());
     }
     assertEquals(204, exchange(HttpMethod.PUT, "/v1/kv/k", Buffer.buffer("v")).statusCode());
-  }
-
-  /// Fails if Netty no longer loads `ConnectionGuard`: the request would then get a 429.
-  @Test
-  void aConnectionWithoutMemoryIsClosedBeforeItsFirstRequest() {
-    Budget budget = memory.connections();
-    try (Budget.Hold own = budget.open("127.0.0.1")) {
-      assertTrue(own.count(budget.capacity() - budget.used()));
-      assertThrows(
-          ExecutionException.class, () -> exchange(HttpMethod.GET, "/v1/kv/k", Buffer.buffer()));
-    }
   }
 
   private HttpClientResponse exchange(HttpMethod method, String target, Buffer body)
