@@ -18,6 +18,7 @@ import io.smallrye.common.vertx.VertxContext;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.helpers.test.AssertSubscriber;
+import io.trefoil.client.Lease;
 import io.trefoil.client.MalformedValueException;
 import io.trefoil.client.NotDoneException;
 import io.trefoil.client.Operation;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -99,6 +101,18 @@ class ExtensionTest {
     assertEquals(
         Optional.of(Value.of("{\"x\":1.10,\"item_count\":2}", "text/json")),
         store.get("kept", Value.class));
+  }
+
+  @Test
+  void aLeaseOutlastsARestartAndEndsWithItsHandle() {
+    Uni<Lease> taken = reactive.keepAlive(Map.of("alive", new Order(1)), Duration.ofHours(1));
+    try (Lease lease = taken.await().atMost(LIMIT)) {
+      cluster.kill(1);
+      cluster.heal();
+      assertEquals(Optional.of(new Order(1)), store.get("alive", Order.class));
+      assertTrue(lease.isHeld());
+    }
+    assertEquals(Optional.empty(), store.get("alive"));
   }
 
   @Test
