@@ -1,6 +1,7 @@
 package io.trefoil.service;
 
 import io.trefoil.core.model.Key;
+import io.trefoil.core.model.table.CountedKeys;
 import io.trefoil.core.model.table.ListedKey;
 import java.util.List;
 import java.util.function.Predicate;
@@ -20,6 +21,11 @@ public record KeyCount(long keys, long bytes) {
             .filter(each -> !isFolder.test(each.key()))
             .mapToLong(each -> each.key().bytes() + each.summary().orElseThrow().size())
             .sum());
+  }
+
+  /// Of those keys of a page without folders that a count covers.
+  static KeyCount covered(List<ListedKey> page, CountedKeys counted) {
+    return of(page.stream().filter(each -> counted.contains(each.key())).toList(), _ -> false);
   }
 
   KeyCount plus(KeyCount other) {

@@ -188,7 +188,7 @@ public final class KeyCursor implements AutoCloseable {
                     first -> {
                       after = Optional.empty();
                       if (behindListed.isEmpty()) {
-                        return Uni.createFrom().item(countOf(first, keys));
+                        return Uni.createFrom().item(KeyCount.covered(first, keys));
                       }
                       if (keys.hasPlain()) {
                         return new PartitionCount(this, keys, Optional.empty()).count();
@@ -197,13 +197,8 @@ public final class KeyCursor implements AutoCloseable {
                           CountedKeys.in(level.range().remaining(level.prefix(), behindListed));
                       return new PartitionCount(this, rest, behindListed)
                           .count()
-                          .map(countOf(first, keys)::plus);
+                          .map(KeyCount.covered(first, keys)::plus);
                     }));
-  }
-
-  private static KeyCount countOf(List<ListedKey> page, CountedKeys keys) {
-    return KeyCount.of(
-        page.stream().filter(each -> keys.contains(each.key())).toList(), _ -> false);
   }
 
   /// A part that is under way asks for no further page, but keeps the listing's place until it

@@ -88,8 +88,7 @@ final class PartitionCount {
   }
 
   private KeyCount countOf(KeysView page) {
-    return KeyCount.of(
-        page.keys().stream().filter(each -> keys.contains(each.key())).toList(), _ -> false);
+    return KeyCount.covered(page.keys(), keys);
   }
 
   private boolean goesOn(KeysView page) {

@@ -241,7 +241,7 @@ public final class InitCommand extends ResultCommand {
     Path file = ClientProfile.location(environment);
     List<ClusterNode> nodes = cluster.layout().nodes();
     String folder = directory.toAbsolutePath().normalize().toString();
-    // The first line feed may only end the last line, and the second a backslash at its end.
+    // Two empty lines, because the file may end with a backslash, which continues its last line.
     String lines =
         """
 

@@ -213,8 +213,8 @@ public final class PartHolder {
     }
   }
 
-  /// Answers with the result of a scan. If the disk has lost something, so is this snapshot, and
-  /// the next one does not rely on this node's checksums.
+  /// Answers with the result of a scan. If the disk differs from its checksum, this snapshot fails,
+  /// and the node computes its checksums again.
   public void scanned(
       long requestId, List<StoredRegister> registers, boolean last, SnapshotTurn turn) {
     Scan scan = scans.remove(requestId);
