@@ -123,6 +123,11 @@ public sealed interface Operation {
     /// False if it only reads. It then takes no locks, unless its keys keep changing.
     boolean mayWrite();
 
+    /// Whether it is known to write no value, although it needs its locks.
+    default boolean onlyLocks() {
+      return false;
+    }
+
     /// Whether its client only wants to save time, and can also run the parts one by one. Such a
     /// transaction rather ends without an effect than locks large values, or waits long for its
     /// commit.

@@ -52,6 +52,11 @@ public record WatchedState(Version version, boolean hasValue) {
     }
 
     @Override
+    public boolean onlyLocks() {
+      return true;
+    }
+
+    @Override
     public int size() {
       return 1;
     }

@@ -110,5 +110,6 @@ class EarlyAnswersTest extends TransactionScript {
     write(put("new"), coordinator, 0, 1, 2, 4, 5);
 
     assertTrue(votes.stream().allMatch(vote -> vote.answer().results().isEmpty()), votes::toString);
+    assertTrue(millis > 0 || votes.isEmpty(), "near nodes do not even note their own votes");
   }
 }

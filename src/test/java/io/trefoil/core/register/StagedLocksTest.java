@@ -32,6 +32,7 @@ import io.trefoil.core.register.protocol.RegisterMessage.Applied;
 import io.trefoil.core.register.protocol.RegisterMessage.Ask;
 import io.trefoil.core.register.protocol.RegisterMessage.Inquire;
 import io.trefoil.core.register.protocol.RegisterMessage.Submit;
+import io.trefoil.redis.program.WatchedState;
 import io.trefoil.simulation.history.ClientCall;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -63,6 +64,16 @@ class StagedLocksTest extends TransactionScript {
     assertEquals(ClientCall.versionIn(outcomes.get(0)), ClientCall.versionIn(outcomes.get(1)));
     assertEquals(ClientCall.versionIn(outcomes.get(2)), ClientCall.versionIn(ask(get(A), ALL)));
     assertEquals(ClientCall.versionIn(outcomes.get(3)), ClientCall.versionIn(ask(get(B), ALL)));
+  }
+
+  @Test
+  void aWatchAsksForNoGuess() {
+    List<RegisterMessage.Read> reads = collect(RegisterMessage.Read.class);
+
+    Outcome pinned = ask(Request.of(new WatchedState.Pin(A)), 3, 0, 1, 2);
+
+    assertInstanceOf(Outcome.Unchanged.class, pinned);
+    assertEquals(List.of(), reads);
   }
 
   @RuleTest(Rule.STAGE_ONLY_THE_GUESS)

@@ -250,9 +250,9 @@ public final class Batcher {
 
   /// This node's replica votes for a ballot. If a batch waits for that ballot's proposer, the vote
   /// also goes to [#voted]. It travels as a message, so that a snapshot's pause holds it back like
-  /// every vote.
+  /// every vote. Between near nodes there are no early answers, so it would be of no use.
   public void voting(Key key, Ballot ballot, RegisterTurn turn) {
-    if (ballot.node().equals(self)) {
+    if (ballot.node().equals(self) || directory.distanceMillis() == 0) {
       return;
     }
     for (Map<Key, KeyBatch> ofLane : byKey.values()) {

@@ -132,6 +132,7 @@ final class StagedAttempt implements RunningAttempt {
   static boolean suits(TransactionSteps steps, OpenTransaction transaction) {
     return steps.context.directory().version() >= Stage.VERSION
         && transaction.function.mayWrite()
+        && !transaction.function.onlyLocks()
         && transaction.keys().size() <= StagedRun.MAX_KEYS
         && transaction.function.bytes() <= StagedRun.MAX_BYTES;
   }
