@@ -60,6 +60,25 @@ class SlowStartTest {
   }
 
   @Test
+  void aJoiningNodeHasTheWholeLimitAfterItsCopy() {
+    begin(Rule.ALL);
+    IntStream.range(0, 200).forEach(i -> write(1, "k" + i));
+    cluster.crash(2);
+    cluster.world.apply(new Fault.Wipe(2));
+    restartCold(2);
+    cluster.world.apply(new Fault.SlowDisk(2, 5_000));
+    cluster.await(Duration.ofSeconds(60), "the copy begins", () -> isCopying(2));
+    cluster.run(Duration.ofSeconds(8));
+    assertTrue(isCopying(2));
+    cluster.await(Duration.ofMinutes(5), "the copy ends", () -> !isCopying(2));
+
+    cluster.run(Duration.ofSeconds(85));
+
+    assertTrue(Readiness.of(cluster.node(2), Optional.empty()).isStarting());
+    cluster.await(Duration.ofSeconds(10), "the wait ends", cluster.node(2)::isReady);
+  }
+
+  @Test
   void theLimitIsShorterWhenNoNodeCanTakeTheClients() {
     begin(Rule.ALL);
     IntStream.range(0, 3).forEach(this::restartCold);
@@ -126,6 +145,10 @@ class SlowStartTest {
   private void restartCold(int host) {
     cluster.crash(host);
     cluster.world.apply(new Fault.ColdStart(host, 1, NEVER_WARM));
+  }
+
+  private boolean isCopying(int host) {
+    return Readiness.of(cluster.node(host), Optional.empty()).isCopying();
   }
 
   private long readyNodes() {
