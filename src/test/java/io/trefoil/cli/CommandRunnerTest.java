@@ -95,6 +95,12 @@ class CommandRunnerTest {
     assertTrue(captured.err().contains("only the help was printed"), captured.err());
   }
 
+  @Test
+  void aFolderThatIsNoStoreIsAWrongArgument() {
+    assertEquals(2, captured.run("recovery", "dump", "no-such-folder"));
+    assertTrue(captured.err().contains("no-such-folder is not a store"), captured.err());
+  }
+
   @ParameterizedTest
   @CsvSource({"council, force", "lab, traces", "recovery, 'list, export, discard, dump'"})
   void aCommandThatOnlyGroupsOthersNamesThem(String group, String commands) {

@@ -48,7 +48,7 @@ public final class RecoveryDumpCommand extends ResultCommand {
             }
           });
     } catch (IOException e) {
-      throw new CommandFailedException(ExitCode.REFUSED, e.getMessage());
+      throw new CommandFailedException(ExitCode.USAGE, e.getMessage());
     }
   }
 
