@@ -26,11 +26,6 @@ public record SavedRecord(
         saved.getExpiresAtMillis());
   }
 
-  /// The record as a backup has it.
-  public EncodedRecord encode() {
-    return new EncodedRecord(message().toByteString(), bytes());
-  }
-
   /// The record as a message.
   public Saved message() {
     return Saved.newBuilder()

@@ -88,7 +88,9 @@ class BackupsTest {
             new FolderTarget(folder), FIRST, NOON, new BackupHistory(NOON, List.of()))) {
       for (int i = 0; i < 20; i++) {
         writer.add(
-            List.of(new SavedRecord(new Key("k" + i), "a/b", new byte[1 << 20], "1", 0).encode()));
+            List.of(
+                RecordsFileTest.encoded(
+                    new SavedRecord(new Key("k" + i), "a/b", new byte[1 << 20], "1", 0))));
       }
       Files.delete(folder.resolve(name(FIRST, 0)).resolve("000000.records.gz"));
 

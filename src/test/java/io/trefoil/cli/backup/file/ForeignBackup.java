@@ -52,8 +52,9 @@ public final class ForeignBackup {
     for (String key : expiries.keySet()) {
       var writer = new RecordsWriter(origin);
       writer.add(
-          new SavedRecord(new Key(key), "text/plain", new byte[1], "1.2.3", expiries.get(key))
-              .encode());
+          RecordsFileTest.encoded(
+              new SavedRecord(
+                  new Key(key), "text/plain", new byte[1], "1.2.3", expiries.get(key))));
       files.add(writer.store(target, "", files.size() + RecordsWriter.SUFFIX));
     }
     String at = "2026-11-23T00:00:00Z";

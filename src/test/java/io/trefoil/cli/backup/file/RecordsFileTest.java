@@ -118,10 +118,14 @@ class RecordsFileTest {
     assertTrue(message.contains("has format 3, but this version reads formats up to 2"), message);
   }
 
+  static EncodedRecord encoded(SavedRecord record) {
+    return new EncodedRecord(record.message().toByteString(), record.bytes());
+  }
+
   private byte[] write(List<SavedRecord> records) throws IOException {
     var writer = new RecordsWriter(ORIGIN);
     for (SavedRecord record : records) {
-      writer.add(record.encode());
+      writer.add(encoded(record));
     }
     summary = writer.store(new FolderTarget(folder), "", NAME);
     return Files.readAllBytes(folder.resolve(NAME));
