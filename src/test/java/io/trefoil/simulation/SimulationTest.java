@@ -57,6 +57,17 @@ class SimulationTest {
             .anyMatch(violation -> violation.rule().equals("every history is linearizable")));
   }
 
+  /// In the first run, a clock that is ahead writes a tombstone in an old term. In the second, a
+  /// starved node is the coordinator of a staged lock, and also its key's first proposer.
+  @ParameterizedTest
+  @ValueSource(longs = {273003215, 273003504})
+  void rareRunsOfMayhemAreClean(long seed) {
+    Report report =
+        Simulation.run(
+            SimulationSettings.of(seed, 3, Scenario.MAYHEM).with(Duration.ofSeconds(10)));
+    assertTrue(report.isClean(), report::summary);
+  }
+
   /// Without this rule nearly every run breaks.
   @Test
   void aBrokenRunSaysHowToRepeatIt() {

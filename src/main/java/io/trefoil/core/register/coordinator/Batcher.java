@@ -146,8 +146,7 @@ public final class Batcher {
   private void chooseProposer(KeyBatch batch, RegisterTurn turn) {
     boolean staysHere =
         batch.proposers.isEmpty()
-            && batch.operations.getFirst().request.operation() instanceof TransactionStep step
-            && step.isOfResolver()
+            && isOfResolver(batch)
             && own.failureReason(batch.topic.key()).isPresent();
     batch.proposers.add(
         staysHere
@@ -158,6 +157,11 @@ public final class Batcher {
                 batch.proposers,
                 turn.now()));
     batch.sendings = 0;
+  }
+
+  private static boolean isOfResolver(KeyBatch batch) {
+    return batch.operations.getFirst().request.operation() instanceof TransactionStep step
+        && step.isOfResolver();
   }
 
   private void send(KeyBatch batch, RegisterTurn turn) {
@@ -407,8 +411,24 @@ public final class Batcher {
     }
     if (batch.sendings >= MAX_SENDINGS || !choice.isAnswering(proposer, turn.now())) {
       chooseProposer(batch, turn);
+      hurryResolver(batch, proposer, turn);
     }
     send(batch, turn);
+  }
+
+  /// A batch has left a silent proposer. The step that would free its key from an abandoned lock
+  /// does not wait for that proposer any longer either, or the batch could time out meanwhile.
+  private void hurryResolver(KeyBatch left, NodeId silent, RegisterTurn turn) {
+    for (Map<Key, KeyBatch> ofLane : byKey.values()) {
+      KeyBatch other = ofLane.get(left.topic.key());
+      if (other != null
+          && other != left
+          && isOfResolver(other)
+          && other.proposers.getLast().equals(silent)) {
+        other.repeatNanos = turn.nanos();
+        wake(other, turn);
+      }
+    }
   }
 
   /// Fails those of the operations whose deadline has passed.

@@ -103,8 +103,11 @@ public final class OrphanSweeper {
     return register.record().filter(record -> record.value().isPresent()).isPresent();
   }
 
+  /// A step far in the future is from a clock that was ahead, so only its term tells its age.
   private boolean isOld(Ballot ballot, Now now) {
-    return clock.wallMillis(now) - ballot.millis() > MIN_ORPHAN_AGE.toMillis();
+    long wallMillis = clock.wallMillis(now);
+    return wallMillis - ballot.at().millis() > MIN_ORPHAN_AGE.toMillis()
+        && Math.abs(wallMillis - ballot.millis()) > MIN_ORPHAN_AGE.toMillis();
   }
 
   /// The number of queued orphans.
