@@ -15,6 +15,12 @@ public final class Packaged {
   /// The AOT cache. The build may have been told not to make it; then nodes start without it.
   private static final Path CACHE = JAR.resolveSibling("app.aot");
 
+  /// A test ends before the optimizing compiler has paid for the CPU time that it takes from the
+  /// other nodes. Without it, replaying the AOT cache's training only compiles more.
+  static final List<String> QUICK_COMPILER =
+      List.of(
+          "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
+
   private Packaged() {}
 
   /// Starts the program. Its standard output and standard error go to two files.
@@ -82,7 +88,8 @@ public final class Packaged {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.add("-XX:+UseSerialGC");
+    command.addAll(QUICK_COMPILER);
     command.addAll(cache());
     command.addAll(List.of("-jar", JAR.toString()));
     return List.copyOf(command);

@@ -32,9 +32,8 @@ public final class RunningCluster implements AutoCloseable {
   /// How many nodes can join later.
   private static final int SPARE = 1;
 
-  /// The value of `JDK_JAVA_OPTIONS` for the nodes. A test ends before the optimizing compiler has
-  /// paid for the CPU time that it takes from the other nodes.
-  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+  /// The value of `JDK_JAVA_OPTIONS` for the nodes.
+  private static final String QUICK_COMPILER = String.join(" ", Packaged.QUICK_COMPILER);
 
   private final Process local;
   private final JsonNode told;
@@ -55,7 +54,7 @@ public final class RunningCluster implements AutoCloseable {
     Path err = folder.resolve("local.err");
     List<String> arguments = new ArrayList<>(arguments(size, folder));
     List.of(settings).forEach(setting -> arguments.add("-D" + setting));
-    String shell = ownFolders(folder) + "JDK_JAVA_OPTIONS=" + QUICK_COMPILER + " exec \"$@\"";
+    String shell = ownFolders(folder) + "JDK_JAVA_OPTIONS='" + QUICK_COMPILER + "' exec \"$@\"";
     Process local = Packaged.startIn(shell, out, err, arguments);
     try {
       Awaitility.await()
