@@ -95,13 +95,12 @@ class LeasesIT {
   void theKeysOfAProcessThatHasDiedEndTogether() {
     Lease lease;
     try (Trefoil dying = client().build()) {
-      lease =
-          dying.keepAlive(
-              Map.of("dying/a", "1", "dying/b", new byte[] {2}), Duration.ofSeconds(15));
+      lease = dying.keepAlive(Map.of("dying/a", "1", "dying/b", new byte[] {2}), TTL);
       var both = store.transaction(List.of(Operation.get("dying/a"), Operation.get("dying/b")));
       assertEquals(both.get(0).orThrow().expires(), both.get(1).orThrow().expires());
     }
-    assertTrue(lease.lost().join().endsWith("the client was closed"));
+    String cause = lease.lost().join();
+    assertTrue(cause.endsWith("the client was closed"), cause);
     await().until(() -> store.count("dying/") == 0);
   }
 

@@ -136,7 +136,11 @@ final class ConsoleFixture implements AutoCloseable {
     await()
         .atMost(WaitLimit.MAX_WAIT)
         .ignoreExceptions()
-        .until(() -> api().get("/v1/cluster").<Boolean>path("stable"));
+        .untilAsserted(
+            () -> {
+              var view = api().get("/v1/cluster");
+              assertEquals(true, view.path("stable"), view::asString);
+            });
   }
 
   /// Saves `target/console/NAME.png`, and fails if axe finds something serious.
