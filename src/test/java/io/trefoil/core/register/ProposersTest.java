@@ -36,6 +36,9 @@ import io.trefoil.core.register.protocol.RegisterSettings;
 import io.trefoil.core.register.protocol.RoundId;
 import io.trefoil.wire.StorageCodec;
 import io.trefoil.wire.codec.UnreadableStateException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -239,6 +242,40 @@ class ProposersTest extends RegisterScript {
     network.run(1_000);
     asked.forEach(number -> assertInstanceOf(Outcome.Done.class, network.outcomes.get(number)));
     assertEquals("6", read(1, 2));
+  }
+
+  /// The rival finishes a round between the prepare and the accept of each round of node 0.
+  @Test
+  void aSlowProposerThatIsOutbidLeavesItsOwnChangeToTheNext() {
+    for (int i = 0; i < 3; i++) {
+      askSlowNode(add(1_000), () -> {});
+    }
+    List<Long> rivals = new ArrayList<>();
+    rivals.add(network.propose(1, add(1)));
+    network.deliver(packet -> to(packet) != 0);
+
+    Outcome outcome = askSlowNode(add(1_000), () -> rivals.add(network.propose(1, add(1))));
+
+    assertInstanceOf(Outcome.Done.class, outcome);
+    network.run(1_000);
+    assertEquals(Integer.toString(4_000 + rivals.size()), read(1, 2));
+  }
+
+  /// Asks node 0, which hears the others 300 ms late.
+  ///
+  /// @param meanwhile runs every 10 ms
+  private Outcome askSlowNode(Request request, Runnable meanwhile) {
+    var inbox = new ArrayDeque<List<Packet<RegisterMessage>>>(Collections.nCopies(30, List.of()));
+    long number = network.ask(0, request);
+    while (!network.outcomes.containsKey(number)) {
+      meanwhile.run();
+      network.deliver(packet -> to(packet) != 0 || from(packet) == 0);
+      inbox.add(List.copyOf(network.packets));
+      network.packets.clear();
+      network.pass(10);
+      inbox.remove().forEach(network::deliver);
+    }
+    return network.outcomes.get(number);
   }
 
   /// Its disk may be an earlier copy. Then its ballots were drawn before.

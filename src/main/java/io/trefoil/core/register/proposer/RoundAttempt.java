@@ -28,6 +28,7 @@ final class RoundAttempt implements KeyQueue.State {
 
   private Optional<SharedRead> read = Optional.empty();
   private Optional<PaxosRound> round = Optional.empty();
+  private Optional<Evaluation> lastEvaluation = Optional.empty();
   private long heldBytes;
   private int storedBytes;
   private boolean isLoading;
@@ -126,6 +127,7 @@ final class RoundAttempt implements KeyQueue.State {
     } else {
       queue.applyBatches(evaluation, recalled, calls, turn);
     }
+    lastEvaluation = Optional.of(evaluation);
     return evaluation;
   }
 
@@ -137,8 +139,10 @@ final class RoundAttempt implements KeyQueue.State {
           chosen(evaluation, acceptance, turn);
       // If only the first prepare was refused, there may be no competitor: our clock may just be
       // behind that of the previous proposer. Then we retry at once, with a higher ballot.
-      case PaxosRound.Result.Outbid(var reason, boolean wasEvaluated) ->
-          queue.failed(reason, wasEvaluated || queue.isRetrying(), turn);
+      case PaxosRound.Result.Outbid(var reason, boolean wasEvaluated) -> {
+        lastEvaluation.ifPresent(lost -> queue.handOver(this, served(lost), turn));
+        queue.failed(reason, wasEvaluated || queue.isRetrying(), turn);
+      }
       case PaxosRound.Result.Unanswered(var reason) -> queue.failed(reason, false, turn);
       case PaxosRound.Result.Postponed() -> queue.postponed(turn);
     }
@@ -151,8 +155,7 @@ final class RoundAttempt implements KeyQueue.State {
     memory.take(bytes);
     acceptance.lingerWhile(() -> !memory.isUsedUp(), () -> memory.giveBack(bytes));
 
-    List<Submission> served = new ArrayList<>(work.batches());
-    served.removeAll(evaluation.postponed());
+    List<Submission> served = served(evaluation);
     for (Submission each : served) {
       evaluation
           .answer(each, acceptance.acknowledgements())
@@ -160,6 +163,12 @@ final class RoundAttempt implements KeyQueue.State {
     }
     queue.offloader.chosen(work, proposal.dedupState(), turn);
     queue.succeeded(this, served, turn);
+  }
+
+  private List<Submission> served(Evaluation evaluation) {
+    List<Submission> served = new ArrayList<>(work.batches());
+    served.removeAll(evaluation.postponed());
+    return served;
   }
 
   private ReplicaSet voters() {
