@@ -247,6 +247,7 @@ class ProposersTest extends RegisterScript {
   /// The rival finishes a round between the prepare and the accept of each round of node 0.
   @Test
   void aSlowProposerThatIsOutbidLeavesItsOwnChangeToTheNext() {
+    // Node 0 learns that its rounds are slow, and so does not take itself for silent.
     for (int i = 0; i < 3; i++) {
       askSlowNode(add(1_000), () -> {});
     }

@@ -16,7 +16,7 @@ public final class Packaged {
   private static final Path CACHE = JAR.resolveSibling("app.aot");
 
   /// A test ends before the optimizing compiler has paid for the CPU time that it takes from the
-  /// other nodes. Without it, replaying the AOT cache's training only compiles more.
+  /// other nodes. The profiles in the AOT cache serve only that compiler.
   static final List<String> QUICK_COMPILER =
       List.of(
           "-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
